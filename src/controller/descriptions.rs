@@ -69,7 +69,7 @@ impl Controller {
 }
 
 /// Returns a sentence, with the reason, for each action that an edit has made invalid.
-pub fn describe_invalid_actions(lab: &Lab, refused: &[(String, String)]) -> String {
+pub(crate) fn describe_invalid_actions(lab: &Lab, refused: &[(String, String)]) -> String {
     let describe = |(words, why): &(String, String)| {
         let why = with_quotation_marks(&note_with_names(lab, &with_setting_labels(lab, why)));
         tr!("“{action}” no longer applies: {why}.", action = action_label(lab, words))

@@ -40,7 +40,7 @@ pub struct Notifier {
 }
 
 impl Notifier {
-    pub fn take_announcement(&mut self) -> Option<String> {
+    pub(crate) fn take_announcement(&mut self) -> Option<String> {
         self.announcement.take()
     }
 
@@ -52,19 +52,19 @@ impl Notifier {
     }
 
     /// Announces an action in full.
-    pub fn announce_action(&mut self, text: &str) {
+    pub(crate) fn announce_action(&mut self, text: &str) {
         self.headline = None;
         self.announce_in_full(text.into());
     }
 
     /// Announces a text that the user requested, without shortening it.
-    pub fn announce_in_full(&mut self, text: String) {
+    pub(crate) fn announce_in_full(&mut self, text: String) {
         self.announcement = Some(self.announcer.report(text, self.now_ms));
     }
 
     /// Announces playback events once an announcement is due. `count` is the number of new events, and `last` describes
     /// the latest of them.
-    pub fn announce_events(&mut self, last: Option<String>, count: u64) {
+    pub(crate) fn announce_events(&mut self, last: Option<String>, count: u64) {
         let due = match last {
             Some(last) => self.announcer.queue_events(last, count, self.now_ms),
             None => self.announcer.due(self.now_ms),
@@ -75,7 +75,7 @@ impl Notifier {
     }
 
     /// Announces the current headline once an announcement is due, unless only its numbers have changed.
-    pub fn announce_headline(&mut self, headline: &CheckedHeadline) {
+    pub(crate) fn announce_headline(&mut self, headline: &CheckedHeadline) {
         let is_new = self.note_headline(headline)
             && !headline.sentence.text.is_empty()
             && headline.id != ACTION_HEADLINE;
@@ -83,7 +83,7 @@ impl Notifier {
     }
 
     /// Announces the headline at which playback has stopped, unless it has been announced.
-    pub fn announce_last_headline(&mut self, headline: &CheckedHeadline) {
+    pub(crate) fn announce_last_headline(&mut self, headline: &CheckedHeadline) {
         let was_queued = self.announcer.has_pending();
         if self.note_headline(headline) || was_queued {
             self.announce_in_full(headline.sentence.text.clone());
@@ -97,7 +97,7 @@ impl Notifier {
     }
 
     /// Announces the untold moments up to `now`. During playback, those of one pause are joined.
-    pub fn announce_moments(&mut self, now: Time, is_playing: bool) {
+    pub(crate) fn announce_moments(&mut self, now: Time, is_playing: bool) {
         let count = self.untold.partition_point(|it| it.time <= now);
         if count == 0 || is_playing && self.now_ms < self.told_at_ms + PAUSE_MS {
             return;
@@ -110,12 +110,12 @@ impl Notifier {
     }
 
     /// Empties the live region.
-    pub fn clear_announcement(&mut self) {
+    pub(crate) fn clear_announcement(&mut self) {
         self.announcement = Some(String::new());
     }
 
     /// Shows an informational toast without announcing it.
-    pub fn show_toast(&mut self, text: String, return_to_run: Option<RunId>) {
+    pub(crate) fn show_toast(&mut self, text: String, return_to_run: Option<RunId>) {
         self.toast = Some(Toast { text, is_error: false, return_to_run });
     }
 

@@ -24,7 +24,8 @@ use crate::{
 };
 
 /// Notice shown when a link points to a position beyond the part of the run that is simulated when the lab opens.
-pub const POSITION_AHEAD_MESSAGE: &str = msg!("The link points to a later moment: press Play.");
+pub(crate) const POSITION_AHEAD_MESSAGE: &str =
+    msg!("The link points to a later moment: press Play.");
 
 impl Controller {
     /// Opens a lab. It plays by itself unless it has a host, a speaker, a position in its link, or a notice to read first.

@@ -211,7 +211,7 @@ impl Controller {
 }
 
 /// Returns the index into [`SPEEDS`] that is closest to a tempo.
-pub fn nearest_speed(tempo: Span) -> usize {
+pub(crate) fn nearest_speed(tempo: Span) -> usize {
     nearest_index(&SPEEDS, tempo)
 }
 

@@ -18,7 +18,7 @@ pub struct PartitionDraft {
 
 impl PartitionDraft {
     /// Maximum number of groups.
-    pub const MAX_GROUPS: u8 = 3;
+    pub(crate) const MAX_GROUPS: u8 = 3;
     /// Special group number for a node that stays connected to all groups.
     pub const BRIDGE_GROUP: u8 = PartitionDraft::MAX_GROUPS;
 
@@ -48,7 +48,7 @@ impl PartitionDraft {
     }
 
     /// Says in a sentence which group a node is in.
-    pub fn describe_group(&self, node: NodeId) -> Option<String> {
+    pub(crate) fn describe_group(&self, node: NodeId) -> Option<String> {
         self.group_letter(node).map(|letter| match letter {
             '–' => tr!("{node} is in no group: reaches both sides."),
             letter => tr!("{node} is in group {letter}."),

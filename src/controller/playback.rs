@@ -37,7 +37,7 @@ const NO_CHANGE_MESSAGE: &str = msg!(
 const NO_CHANGE_YET_MESSAGE: &str =
     msg!("Nothing changed for 10 s. The scenario continues later: press Play, or step again.");
 /// Message for a link whose actions no longer reproduce the recorded run.
-pub const DIGEST_MISMATCH_MESSAGE: &str = msg!(
+pub(crate) const DIGEST_MISMATCH_MESSAGE: &str = msg!(
     "This link was made by another version of Faultline: the same actions now give \
     a different run."
 );
@@ -120,7 +120,7 @@ impl Playback {
     }
 
     /// Returns whether a move of *Step*, *Back* or *Next* is being animated.
-    pub fn is_in_step(&self) -> bool {
+    pub(crate) fn is_in_step(&self) -> bool {
         matches!(
             &self.driver,
             Driver::Travel(travel) if matches!(travel.purpose, Purpose::Step(_) | Purpose::Story { plays_on: false })

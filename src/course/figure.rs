@@ -19,7 +19,7 @@ pub use chart::Chart;
 pub use slider::Slider;
 
 /// Maximum number of sliders in a figure.
-pub const SLIDERS_MAX: usize = 6;
+pub(crate) const SLIDERS_MAX: usize = 6;
 
 /// Number of intervals between the scenes of a preview.
 const PREVIEW_INTERVALS: u64 = 12;

@@ -123,13 +123,6 @@ impl NodeCard {
     }
 }
 
-/// Abbreviates a badge, such as `term 4` to `t4`. Returns `None` unless the value is a number of up to three digits.
-pub fn short_badge(badge: &str) -> Option<String> {
-    let (name, value) = badge.split_once(' ')?;
-    let is_number = value.len() <= 3 && value.bytes().all(|byte| byte.is_ascii_digit());
-    Some(format!("{}{value}", name.chars().next()?)).filter(|_| is_number)
-}
-
 /// Returns the membership label on a node's rim; see `NodeCard::half`.
 fn membership_label(node: &SceneNode) -> Option<&'static str> {
     match node.standing? {

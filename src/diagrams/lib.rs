@@ -53,10 +53,11 @@ pub mod worksheet;
 
 pub use action_form::{ActionField, FieldKind, GROUPS, action_fields, action_text};
 pub use caption::{CaptionLine, caption, caption_with_names, shows_suspicion};
-pub use card::{BeliefCrown, DataMiniature, NodeCard, StripEntry, short_badge};
+pub use card::{BeliefCrown, DataMiniature, NodeCard, StripEntry};
+pub use chart::SAMPLE as CHART_SAMPLE;
 pub use chart::{
-    Bar, BarFill, Chart, ChartLabel, Limit, Polyline, SAMPLE as CHART_SAMPLE, Tick, VerticalLine,
-    WIDTH as CHART_WIDTH, chart, place_line_names, spark_line,
+    Bar, BarFill, Chart, ChartLabel, Limit, Polyline, Tick, VerticalLine, WIDTH as CHART_WIDTH,
+    chart, place_line_names, spark_line,
 };
 pub use cursor::{Cursor, Direction};
 pub use density::{Density, DensityBin};
@@ -66,13 +67,14 @@ pub use diagram::{
 pub use legend::{Sign, legend};
 pub use link_labels::{LinkNote, link_notes};
 pub use panel_summary::{Tank, count_call_results, describe_panel};
-pub use pills::{Pill, pill_half, place_pills};
+pub use pills::{Pill, place_pills};
 pub use reader::DiagramReader;
 pub use ring::{
     Card, Detail, Point, Rect, Region, Ring, RingLink, Seat, Side, line, message_path, zigzag,
 };
+pub(crate) use traffic::label_of_node;
 pub use traffic::{
-    ARRIVED_AT, Amount, FlightPath, Flow, LABEL_FONT_SIZE, Label, SingleMessage, Traffic,
-    arrival_label, flight_at, label_at, label_of_node, label_rect, loss_label_and_fraction,
-    loss_position, stage_label, streams, tag, traffic,
+    Amount, FlightPath, Flow, LABEL_FONT_SIZE, Label, SingleMessage, Traffic, arrival_label,
+    label_at, label_rect, loss_label_and_fraction, loss_position, stage_label, streams, tag,
+    traffic,
 };

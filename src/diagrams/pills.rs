@@ -32,14 +32,14 @@ impl Pill {
 }
 
 /// Returns the bounding box of a pill whose half width at the default text size is `half`.
-pub fn pill_rect(at: Point, half: f64, unit: f64) -> Rect {
+pub(crate) fn pill_rect(at: Point, half: f64, unit: f64) -> Rect {
     let wide = half * unit;
     let high = 9.5 * unit;
     Rect { left: at.x - wide, top: at.y - high, right: at.x + wide, bottom: at.y + high }
 }
 
 /// Returns half the width of a pill with this text.
-pub fn pill_half(text: &str) -> f64 {
+pub(crate) fn pill_half(text: &str) -> f64 {
     match faultline_picture::text_metrics::columns(text) {
         0..=2 => 13.5,
         3 => 17.0,

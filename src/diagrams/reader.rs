@@ -48,7 +48,7 @@ impl DiagramReader {
     }
 
     /// Like [`read`](DiagramReader::read), for a printed page, which has less space. It shows only the given steps.
-    pub fn read_for_paper(
+    pub(crate) fn read_for_paper(
         &mut self,
         session: &mut Session,
         scene: &Scene,
@@ -82,7 +82,7 @@ impl DiagramReader {
     }
 
     /// Returns a diagram with the individual events of these steps, however dense they are.
-    pub fn read_each(
+    pub(crate) fn read_each(
         &mut self,
         session: &mut Session,
         scene: &Scene,

@@ -172,7 +172,7 @@ fn render_document(diagram: &Diagram, options: &DiagramOptions) -> String {
 }
 
 /// Returns a black-and-white diagram for a printed page. Everything after `until` is left blank, to be drawn by hand.
-pub fn on_paper(diagram: &Diagram, until: Time) -> String {
+pub(crate) fn on_paper(diagram: &Diagram, until: Time) -> String {
     let lanes = diagram.lanes.len();
     let axes = Axes {
         from: diagram.from,

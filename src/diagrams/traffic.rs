@@ -32,7 +32,7 @@ const LABELLED_MESSAGES_MAX: usize = 4;
 
 /// The font size of a message's label, at the default text size.
 pub const LABEL_FONT_SIZE: f64 = 14.0;
-pub const LABEL_HALF_HEIGHT: f64 = 14.0;
+pub(crate) const LABEL_HALF_HEIGHT: f64 = 14.0;
 /// The fraction of its path at which a message is drawn when the user prefers reduced motion.
 const PATH_FRACTION_FOR_REDUCED_MOTION: f64 = 0.5;
 
@@ -349,7 +349,12 @@ pub fn label_at(ring: &Ring, at: Point, text: String, taken: &[Rect]) -> Option<
 
 /// Places a word above or below a node that has no caption, and adds its area to `taken`. Returns `None` if there is no
 /// space.
-pub fn label_of_node(ring: &Ring, seat: &Seat, text: &str, taken: &mut Vec<Rect>) -> Option<Label> {
+pub(crate) fn label_of_node(
+    ring: &Ring,
+    seat: &Seat,
+    text: &str,
+    taken: &mut Vec<Rect>,
+) -> Option<Label> {
     let (label, rect) = [ring.radius, -ring.radius].into_iter().find_map(|rim| {
         let at = Point { y: seat.at.y + rim, ..seat.at };
         let (label, rect) = place_label(ring, at, text.to_string(), taken)?;
@@ -377,11 +382,6 @@ pub(super) fn place_label(
     });
 
     found.map(|(below, rect)| (Label { below, text }, rect))
-}
-
-/// Returns a message's position at a time. Pass `still` for reduced motion.
-pub fn flight_at(flight: &Flight, ring: &Ring, now: Time, still: bool) -> Point {
-    FlightPath::new(flight, ring).position_at(now, still)
 }
 
 /// The precomputed path of one message, which makes each animation frame cheap.
@@ -454,7 +454,7 @@ impl FlightPath {
 }
 
 /// The fraction of its path at which a message that has just arrived is drawn.
-pub const ARRIVED_AT: f64 = 0.97;
+pub(crate) const ARRIVED_AT: f64 = 0.97;
 
 /// Returns the position of the cross for a lost message, or `None` if this cause is not a loss.
 pub fn loss_position(cause: &Cause, ring: &Ring) -> Option<Point> {
@@ -565,7 +565,8 @@ mod tests {
             assert_eq!(singles.len(), all.len());
 
             let room = |single: &SingleMessage| {
-                let at = flight_at(&scene.messages[single.id.0 as usize], &ring, scene.time, false);
+                let at = FlightPath::new(&scene.messages[single.id.0 as usize], &ring)
+                    .position_at(scene.time, false);
                 label_rect(at, &single.tag, 1.0)
             };
             let rooms: Vec<Rect> =
@@ -587,7 +588,8 @@ mod tests {
             !traffic(&scene, ring, None, moving, None, &[]).singles[0].tag.is_empty()
         };
         assert!(is_labelled(&ring, true));
-        ring.seats[4].at = flight_at(&scene.messages[0], &ring, Time(1_260_000), false);
+        ring.seats[4].at =
+            FlightPath::new(&scene.messages[0], &ring).position_at(Time(1_260_000), false);
         assert!(!is_labelled(&ring, true));
         assert!(is_labelled(&ring, false), "while paused, only the current position counts");
     }
@@ -610,8 +612,8 @@ mod tests {
         let (_, ring) = scene_with_messages(&[]);
         let way = message_path(&ring, NodeId::server(1), NodeId::server(3));
         let share = |fate| {
-            let at =
-                flight_at(&vote_request_in_flight(0, 1, 3, fate), &ring, Time(1_260_000), false);
+            let at = FlightPath::new(&vote_request_in_flight(0, 1, 3, fate), &ring)
+                .position_at(Time(1_260_000), false);
             (way.0.distance(at) / way.0.distance(way.1) * 100.0).round() as u64
         };
         assert_eq!([share(DeliveryOutcome::Cut), share(DeliveryOutcome::Lost)], [46, 80]);

@@ -22,7 +22,7 @@ pub struct Fingerprint {
 }
 
 /// Records in each row which other students' actions are equal or nearly equal. `fingerprints[i]` belongs to `rows[i]`.
-pub fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
+pub(crate) fn mark_copies(rows: &mut [Row], fingerprints: &[&Fingerprint]) {
     let keys: Vec<String> = rows.iter().map(|row| name_key(&row.name)).collect();
     // For each distinct solution: all of its rows, and each student's first row.
     let mut solutions: BTreeMap<&Fingerprint, (Vec<usize>, BTreeMap<&str, usize>)> =

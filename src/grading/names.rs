@@ -18,7 +18,7 @@ pub fn name_key(name: &str) -> String {
 }
 
 /// Like [`name_key`], but without accents and word order. Two people may share it.
-pub fn loose_name_key(name: &str) -> String {
+pub(crate) fn loose_name_key(name: &str) -> String {
     let mut words: Vec<_> = name_key(name).split(' ').map(squash).collect();
     words.sort();
     words.concat()
@@ -63,14 +63,14 @@ pub fn squash(name: &str) -> String {
 
 /// Returns the [squashed](squash) forms of a name that begin with each of its words, so that the family name may come
 /// first or last.
-pub fn squashed_spellings(name: &str) -> impl Iterator<Item = String> {
+pub(crate) fn squashed_spellings(name: &str) -> impl Iterator<Item = String> {
     let words = name.split(|c: char| c.is_whitespace() || c == ',').filter(|it| !it.is_empty());
     let words: Vec<String> = words.take(NAME_WORDS_MAX).map(squash).collect();
     (0..words.len()).map(move |first| words[first..].concat() + &words[..first].concat())
 }
 
 /// Returns whether `file_name`, the name in a platform's file name, is one of the authors in `name`.
-pub fn is_name_in_file_name(name: &str, file_name: &str) -> bool {
+pub(crate) fn is_name_in_file_name(name: &str, file_name: &str) -> bool {
     let file_name = squash(file_name);
     authors(name).into_iter().flat_map(squashed_spellings).any(|name| name == file_name)
 }

@@ -106,7 +106,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Records the area of the current part.
-    pub fn add_part_bounds(&mut self, area: Rect) {
+    pub(crate) fn add_part_bounds(&mut self, area: Rect) {
         self.part_bounds.push(PartBounds {
             key: self.current_key,
             symbol_area: area,
@@ -117,7 +117,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Records the area of the current part's symbol.
-    pub fn set_symbol_area(&mut self, body: Rect, is_round: bool) {
+    pub(crate) fn set_symbol_area(&mut self, body: Rect, is_round: bool) {
         if let Some(spot) = self
             .part_bounds
             .iter_mut()
@@ -130,16 +130,16 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    pub fn bounds_of(&self, key: Key) -> Option<PartBounds> {
+    pub(crate) fn bounds_of(&self, key: Key) -> Option<PartBounds> {
         self.part_bounds.iter().find(|spot| spot.key == key).copied()
     }
 
     /// Makes an area of the current part clickable.
-    pub fn add_click_target(&mut self, area: Rect, action: &ClickAction, label: String) {
+    pub(crate) fn add_click_target(&mut self, area: Rect, action: &ClickAction, label: String) {
         self.click_targets.push(Target::new(self.current_key, area, action, label));
     }
 
-    pub fn add_mark(&mut self, at: Point, shape: MarkShape) {
+    pub(crate) fn add_mark(&mut self, at: Point, shape: MarkShape) {
         let count = self.mark_counts.entry(self.current_key).or_default();
         self.marks.push(Mark { key: (self.current_key, *count), at, ink: shape });
         *count += 1;
@@ -170,7 +170,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Returns whether an area is inside the picture and covers no text.
-    pub fn is_area_free(&self, area: Rect) -> bool {
+    pub(crate) fn is_area_free(&self, area: Rect) -> bool {
         let Rect { left, top, right, bottom } = self.bounds.inset(-4.0);
         let is_inside =
             area.left >= left && area.top >= top && area.right <= right && area.bottom <= bottom;
@@ -182,7 +182,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Draws rectangles of equal size as one mark.
-    pub fn draw_rects(&mut self, areas: &[Rect], radius: f64, fill: Paint, pen: Pen) {
+    pub(crate) fn draw_rects(&mut self, areas: &[Rect], radius: f64, fill: Paint, pen: Pen) {
         let Some(first) = areas.first() else { return };
         let least = |of: fn(&Rect) -> f64| areas.iter().map(of).fold(f64::MAX, f64::min);
         let origin = Point { x: least(|area| area.left), y: least(|area| area.top) };
@@ -198,11 +198,11 @@ impl<'a> Canvas<'a> {
         self.draw_rect(Rect::around(at, radius), radius, fill, pen);
     }
 
-    pub fn draw_polyline(&mut self, points: &[Point], pen: Pen) {
+    pub(crate) fn draw_polyline(&mut self, points: &[Point], pen: Pen) {
         self.draw_polygon(points, Paint::None, pen, 1.0);
     }
 
-    pub fn draw_polygon(&mut self, points: &[Point], fill: Paint, pen: Pen, opacity: f64) {
+    pub(crate) fn draw_polygon(&mut self, points: &[Point], fill: Paint, pen: Pen, opacity: f64) {
         if points.len() < 2 {
             return;
         }
@@ -217,15 +217,21 @@ impl<'a> Canvas<'a> {
         );
     }
 
-    pub fn draw_sign(&mut self, at: Point, size: f64, sign: Sign) {
+    pub(crate) fn draw_sign(&mut self, at: Point, size: f64, sign: Sign) {
         self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Sign { size, sign });
     }
 
-    pub fn draw_request_dot(&mut self, at: Point, size: f64, look: Look, letter: Option<char>) {
+    pub(crate) fn draw_request_dot(
+        &mut self,
+        at: Point,
+        size: f64,
+        look: Look,
+        letter: Option<char>,
+    ) {
         self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Dot { size, look, letter });
     }
 
-    pub fn draw_glyph(&mut self, at: Point, size: f64, glyph: Glyph, paint: Paint) {
+    pub(crate) fn draw_glyph(&mut self, at: Point, size: f64, glyph: Glyph, paint: Paint) {
         self.add_mark(at.moved(-size / 2.0, -size / 2.0), MarkShape::Glyph { glyph, size, paint });
     }
 }

@@ -16,7 +16,7 @@ const FEW_CUTS: usize = 4;
 
 impl Canvas<'_> {
     /// Adds a badge to each node that is paused, slow or cut off, unless the picture already shows that.
-    pub fn draw_condition_badges(&mut self) {
+    pub(crate) fn draw_condition_badges(&mut self) {
         let scene = self.style.scene;
         let groups = self.unshown_groups();
         let size_of = |letter: char| groups.iter().filter(|(_, other)| *other == letter).count();

@@ -35,7 +35,11 @@ impl Cut {
 impl Canvas<'_> {
     /// Returns how a link's path is cut, and records that the picture shows it. A path that stands for only the forward
     /// direction is either intact or cut through.
-    pub fn record_shown_cut(&mut self, link: Option<(NodeId, NodeId)>, is_two_way: bool) -> Cut {
+    pub(crate) fn record_shown_cut(
+        &mut self,
+        link: Option<(NodeId, NodeId)>,
+        is_two_way: bool,
+    ) -> Cut {
         let Some((from, to)) = link else { return Cut::default() };
         let cut = Cut::between(self.style.scene, from, to);
         let cut = if is_two_way { cut } else { Cut { backward: cut.forward, ..cut } };
@@ -45,7 +49,7 @@ impl Canvas<'_> {
 
     /// Draws a jagged line across the middle of a path, `reach` to each side. A one-way cut blocks one side, where a red
     /// arrow runs into it, and a green arrow passes on the other side unless a node is down.
-    pub fn draw_cut(&mut self, path: &[Point], cut: Cut, reach: f64) {
+    pub(crate) fn draw_cut(&mut self, path: &[Point], cut: Cut, reach: f64) {
         if !cut.is_any() {
             return;
         }

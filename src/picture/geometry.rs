@@ -57,7 +57,7 @@ impl Rect {
     }
 
     /// Returns the rectangle with this top left corner and size.
-    pub fn from_origin_size(left: f64, top: f64, width: f64, height: f64) -> Rect {
+    pub(crate) fn from_origin_size(left: f64, top: f64, width: f64, height: f64) -> Rect {
         Rect { left, top, right: left + width, bottom: top + height }
     }
 

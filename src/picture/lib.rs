@@ -76,7 +76,7 @@ pub use mark::{
 pub use messages::is_queued;
 pub use outlines::{ENVELOPE, STANDING_PERSON, svg_path};
 pub use palette::{Paint, Palette, palette};
-pub use render::{drawing_height_range, fit_drawing_to_area};
+pub use render::fit_drawing_to_area;
 pub use shapes::{arc_points, bezier_points, path_length, point_along, s_curve};
 pub use sheet::{Brush, Sheet, TextStyle, bold, fill, regular, stroke};
 pub use subject::{Subject, drawing, subject_of};

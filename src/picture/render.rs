@@ -27,7 +27,7 @@ pub fn fit_drawing_to_area(
 
 /// Returns the least height at which a drawing of this width needs no zoom, and the height at which it looks best in a
 /// text column.
-pub fn drawing_height_range(lab: &Lab, scene: &Scene, width: f64) -> (f64, f64) {
+pub(crate) fn drawing_height_range(lab: &Lab, scene: &Scene, width: f64) -> (f64, f64) {
     Views::of(lab, scene).height_range(width)
 }
 

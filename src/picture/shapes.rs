@@ -119,7 +119,7 @@ impl Canvas<'_> {
         colours.on_solid
     }
 
-    pub fn draw_cracked_disc(&mut self, at: Point, radius: f64) {
+    pub(crate) fn draw_cracked_disc(&mut self, at: Point, radius: f64) {
         let apart = radius * 0.1;
         let radius = radius * 0.92;
         let top = -PI / 2.0 + 0.26;
@@ -139,12 +139,12 @@ impl Canvas<'_> {
     }
 
     /// Returns half the height of a drum's lid.
-    pub fn drum_lid_half_height(&self, area: Rect) -> f64 {
+    pub(crate) fn drum_lid_half_height(&self, area: Rect) -> f64 {
         (area.width() * 0.13).min(self.scaled(22.0)).min(area.height() * 0.16)
     }
 
     /// Draws a data store as a cylinder, which is cracked if the node is down.
-    pub fn draw_drum(&mut self, area: Rect, tone: Tone) {
+    pub(crate) fn draw_drum(&mut self, area: Rect, tone: Tone) {
         let is_down = self.style.is_node_down(self.current_key);
         let tone = if is_down { Tone::Bad } else { tone };
         let colours = palette(tone);
@@ -183,7 +183,7 @@ impl Canvas<'_> {
     }
 
     /// Draws a sign on the top right corner of a symbol.
-    pub fn draw_badge(&mut self, body: Rect, is_round: bool, sign: Sign) {
+    pub(crate) fn draw_badge(&mut self, body: Rect, is_round: bool, sign: Sign) {
         let inset = if is_round { 0.14 } else { 0.04 };
         let size = self.scaled(28.0).min(body.width() * 0.5).max(15.0);
         // Keep the badge inside the picture: at the largest scales, half a badge is wider than the picture's margin.
@@ -201,7 +201,7 @@ impl Canvas<'_> {
     }
 
     /// Draws a message's label, with an arrow if its direction is given.
-    pub fn draw_pill(
+    pub(crate) fn draw_pill(
         &mut self,
         at: Point,
         text: &str,
@@ -235,20 +235,20 @@ impl Canvas<'_> {
         self.text_areas.push(area);
     }
 
-    pub fn draw_arrow(&mut self, path: &[Point], pen: Pen, head: f64) {
+    pub(crate) fn draw_arrow(&mut self, path: &[Point], pen: Pen, head: f64) {
         self.draw_polyline(path, pen);
         let (tip, direction) = point_along(path, 1.0);
         self.draw_chevron(tip, direction, head, pen.dashed(false));
     }
 
-    pub fn draw_chevron(&mut self, tip: Point, Point { x, y }: Point, size: f64, pen: Pen) {
+    pub(crate) fn draw_chevron(&mut self, tip: Point, Point { x, y }: Point, size: f64, pen: Pen) {
         let wing =
             |side: f64| tip.moved(size * (-x - side * y * 0.8), size * (-y + side * x * 0.8));
         self.draw_polyline(&[wing(1.0), tip, wing(-1.0)], pen);
     }
 
     /// Draws requests that move along a path as simulated time passes. A higher rate gives more dots.
-    pub fn draw_stream(
+    pub(crate) fn draw_stream(
         &mut self,
         path: &[Point],
         per_second: u64,
@@ -264,7 +264,7 @@ impl Canvas<'_> {
     ///
     /// The path works like a conveyor belt of slots. A change in the rate fills or empties slots, but does not move any
     /// item.
-    pub fn stream_items(
+    pub(crate) fn stream_items(
         &self,
         path: &[Point],
         per_second: u64,
@@ -311,7 +311,7 @@ impl Canvas<'_> {
     }
 
     /// Draws a request in motion.
-    pub fn draw_moving_dot(&mut self, at: Point, size: f64, look: Look, tone: Tone) {
+    pub(crate) fn draw_moving_dot(&mut self, at: Point, size: f64, look: Look, tone: Tone) {
         match (look, tone) {
             (Look::Waits, Tone::Doubt) => {
                 self.draw_glyph(at, size * 1.2, Glyph::Drop, Paint::Doubt)

@@ -47,12 +47,12 @@ impl<'a> Style<'a> {
     }
 
     /// Returns the font for short labels.
-    pub fn label_font(&self, tone: Tone) -> Font {
+    pub(crate) fn label_font(&self, tone: Tone) -> Font {
         self.font(15.5, true, palette(tone).text)
     }
 
     /// Returns the node that the part with this key represents, if any.
-    pub fn node_with_key(&self, key: Key) -> Option<&'a SceneNode> {
+    pub(crate) fn node_with_key(&self, key: Key) -> Option<&'a SceneNode> {
         self.scene.nodes.iter().find(|node| Key::node(node.id) == key)
     }
 
@@ -72,7 +72,7 @@ impl<'a> Style<'a> {
         self.lab.node_name(node) != node.to_string()
     }
 
-    pub fn is_node_down(&self, key: Key) -> bool {
+    pub(crate) fn is_node_down(&self, key: Key) -> bool {
         key.0 == "node"
             && self.node_with_key(key).is_some_and(|node| node.condition == Condition::Down)
     }
@@ -83,11 +83,11 @@ impl Font {
         text_metrics::width(text, self.size, self.bold)
     }
 
-    pub fn line_height(&self) -> f64 {
+    pub(crate) fn line_height(&self) -> f64 {
         self.size * 1.32
     }
 
-    pub fn with_paint(self, paint: Paint) -> Font {
+    pub(crate) fn with_paint(self, paint: Paint) -> Font {
         Font { paint, ..self }
     }
 }

@@ -13,7 +13,7 @@ const MIN_TARGET_SIZE: f64 = 25.0;
 ///
 /// The targets of messages are placed on top of all others. A message gets no target if that target would cover so much
 /// of another target that the uncovered part is too small to click.
-pub fn enlarge_click_targets(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
+pub(crate) fn enlarge_click_targets(targets: Vec<Target>, zoom: f64) -> Vec<Target> {
     let side = MIN_TARGET_SIZE / zoom;
     let enlarge = |mut target: Target| {
         // Do not enlarge a target that contains smaller areas. Their positions in `within` are relative to the target's

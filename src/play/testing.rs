@@ -87,7 +87,7 @@ say: counts the answer
 };
 
 /// Parses a script for the test lab.
-pub fn parse_ring_script(text: &str) -> Result<Script, ScriptError> {
+pub(crate) fn parse_ring_script(text: &str) -> Result<Script, ScriptError> {
     super::script::read_with(text, &[&RING])
 }
 

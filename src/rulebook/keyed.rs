@@ -13,7 +13,7 @@
 use std::fmt::Display;
 
 /// The key whose values are the indented lines below it.
-pub const CODE: &str = "code";
+pub(crate) const CODE: &str = "code";
 
 /// The key of a line of a script.
 pub const SCRIPT: &str = "|";

@@ -9,10 +9,10 @@ use super::network::LinkSettings;
 use super::time::Span;
 
 /// Maximum clock skew in either direction, in parts per million.
-pub const SKEW_MAX_PPM: i32 = 500_000;
+pub(crate) const SKEW_MAX_PPM: i32 = 500_000;
 
 /// Maximum delay that an input can add to one event: at a slow node, on a slow disk, or to a message.
-pub const DELAY_MAX: Span = Span::from_secs(600);
+pub(crate) const DELAY_MAX: Span = Span::from_secs(600);
 
 /// An external action on a world. `Display` formats it in script syntax.
 #[derive(Clone, Debug, PartialEq)]

@@ -19,7 +19,7 @@ pub fn intern(name: &str) -> u32 {
 }
 
 /// Writes the name with this hash.
-pub fn write_name(f: &mut fmt::Formatter<'_>, hash: u32) -> fmt::Result {
+pub(crate) fn write_name(f: &mut fmt::Formatter<'_>, hash: u32) -> fmt::Result {
     let names = NAMES_BY_HASH.read().unwrap_or_else(PoisonError::into_inner);
     f.write_str(names.get(&hash).map_or("", |name| name))
 }

@@ -361,12 +361,6 @@ pub fn format_time(time: Time) -> String {
 pub const NOW: &str = "now";
 
 impl Panel {
-    /// Returns whether the panel changes with the clock, even if no event occurs.
-    pub fn changes_with_clock(&self) -> bool {
-        let Panel::Curve { marks, .. } = self else { return false };
-        marks.iter().any(|mark| mark.name == NOW)
-    }
-
     /// Returns the panel's heading.
     pub fn title(&self) -> &'static str {
         match self {

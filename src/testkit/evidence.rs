@@ -16,7 +16,7 @@ const LOOKS_MAX: usize = 6_000;
 
 /// Calls `visit` with each card that has a picture of its own, and the run that is beside its last paragraph: at the
 /// answer to a question, or where a task's solution reaches the goals.
-pub fn visit_answers(
+pub(crate) fn visit_answers(
     text: &str,
     labs: &[&'static Lab],
     mut visit: impl FnMut(&Card, &Session),

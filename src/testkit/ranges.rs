@@ -63,7 +63,7 @@ fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
 }
 
 /// Returns an error if the fault strip contradicts the state of the service.
-pub fn fault_strip_contradiction(scene: &Scene) -> Option<String> {
+pub(crate) fn fault_strip_contradiction(scene: &Scene) -> Option<String> {
     let fails = |fault| {
         let row = strip_row(Some(fault));
         let is = |stage| row.cells.iter().any(|it| it.stage == stage && it.reached.is_some());

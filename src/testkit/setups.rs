@@ -52,7 +52,7 @@ impl Suite {
 
     /// Returns the seeds that the adversary runs: all seeds below [`seed_count`], plus each later seed that covers a
     /// new pair of values of two choice parameters.
-    pub fn adversary_seeds(&self) -> Vec<u64> {
+    pub(crate) fn adversary_seeds(&self) -> Vec<u64> {
         let mut covered = BTreeSet::new();
         let is_played = |seed: &u64| {
             let before = covered.len();

@@ -6,7 +6,7 @@ use faultline_language::PLURAL_TABLE_LENGTH;
 pub const ENGLISH: &str = "nplurals=2; plural=(n != 1);";
 
 /// The most forms that any language has.
-pub const FORMS_MAX: u8 = 6;
+pub(crate) const FORMS_MAX: u8 = 6;
 
 /// Limits the depth of the recursion. Breton's formula, the longest in use, has about 400 characters.
 const HEADER_LENGTH_MAX: usize = 600;

@@ -39,7 +39,7 @@ struct Figures<'a> {
 }
 
 /// Returns whether a file is a Markdown page. A plain script or lesson is not, even if its name ends in `.md`.
-pub fn is_page(file: &str, text: &str) -> bool {
+pub(crate) fn is_page(file: &str, text: &str) -> bool {
     let has_extension = EXTENSIONS.iter().any(|ending| file.to_lowercase().ends_with(ending));
     let text = with_line_feeds(text);
     let has_setup = text.lines().any(|line| line.trim_start().starts_with("lab "));

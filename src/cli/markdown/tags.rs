@@ -32,7 +32,7 @@ impl Tag {
 }
 
 /// Returns the start tags outside code spans and comments.
-pub fn start_tags(prose: &str) -> Vec<Tag> {
+pub(crate) fn start_tags(prose: &str) -> Vec<Tag> {
     let text = |bytes: &HtmlString| String::from_utf8_lossy(bytes).into_owned();
     let html = only_html(prose);
     let mut tags: Vec<Tag> = Vec::new();

@@ -9,7 +9,7 @@ use super::shift::ALERT_DEADLINE_SECONDS;
 use super::{OnCallShift, Outage, Par, Plan, PlanStep, ShiftEnd};
 
 /// A solution must also work if it begins this many seconds after the alert, since a learner needs time to think.
-pub const THINKING_TIME_SECONDS: u64 = 10;
+pub(crate) const THINKING_TIME_SECONDS: u64 = 10;
 
 /// Checks the outage with its own seed and then with its [`extra_seeds`](Outage::extra_seeds). Returns the errors of
 /// the first seed that fails.

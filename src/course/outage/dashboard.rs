@@ -178,7 +178,7 @@ impl Dashboard {
 
 /// Formats the displayed time of day, such as `02:41`. `start` is in minutes since midnight, and each simulated second
 /// is displayed as one minute.
-pub fn format_time_of_day(start: u64, second: u64) -> String {
+pub(crate) fn format_time_of_day(start: u64, second: u64) -> String {
     let minutes = (start + second) % (24 * 60);
     format!("{:02}:{:02}", minutes / 60, minutes % 60)
 }

@@ -39,12 +39,13 @@ use faultline_sim::Ppm;
 use crate::hint::Hint;
 
 pub use briefing::{ActionNote, Briefing, CHANGE_AUTHOR};
+pub(crate) use check::THINKING_TIME_SECONDS;
 pub(crate) use check::check_graded;
-pub use check::{THINKING_TIME_SECONDS, check, check_seed};
+pub use check::{check, check_seed};
 pub(crate) use dashboard::AUTHOR_CONTEXT;
+pub(crate) use dashboard::format_time_of_day;
 pub use dashboard::{
     ChartSeries, Dashboard, ErrorBudget, IncidentMessage, IssuedActionView, Traffic,
-    format_time_of_day,
 };
 pub use debrief::{Debrief, RunSummary};
 pub use faultline_sim::system::{DesignPartKind, MapPart, SystemMap};

@@ -17,7 +17,12 @@ pub struct LaunchableUnit {
 }
 
 /// Returns `imsmanifest.xml`. It has one item, so that every grading method of an LMS gives the same grade.
-pub fn scorm_manifest(name: &str, title: &str, unit: &LaunchableUnit, shared: &[&str]) -> String {
+pub(crate) fn scorm_manifest(
+    name: &str,
+    title: &str,
+    unit: &LaunchableUnit,
+    shared: &[&str],
+) -> String {
     let name = escape_html(name);
     let title = escape_html(title);
     let LaunchableUnit { scorm_ids: (item, resource), href, .. } = unit;
@@ -58,7 +63,7 @@ pub fn scorm_manifest(name: &str, title: &str, unit: &LaunchableUnit, shared: &[
 }
 
 /// Returns `cmi5.xml`.
-pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> String {
+pub(crate) fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> String {
     let words = |title: &str| {
         let title = escape_html(title);
         format!(
@@ -100,7 +105,7 @@ pub fn cmi5_manifest(name: &str, title: &str, units: &[LaunchableUnit]) -> Strin
 }
 
 /// Returns `tincan.xml`, which can launch only one unit.
-pub fn tincan_manifest(unit: &LaunchableUnit) -> String {
+pub(crate) fn tincan_manifest(unit: &LaunchableUnit) -> String {
     let name = escape_html(&unit.name);
     let title = escape_html(&unit.title);
     let href = &unit.href;

@@ -29,7 +29,7 @@ pub use request::{Request, is_request, line_of};
 pub const TITLE: &str = msg!("Be the node");
 
 /// The duration of a round.
-pub const MINUTES: u64 = 5;
+pub(crate) const MINUTES: u64 = 5;
 
 /// The labs that have a `practice.txt`. The page needs this list before it loads any of them.
 pub const LABS: [&str; 6] = ["raft", "breaker", "bully", "retry", "shed", "heartbeat"];

@@ -101,7 +101,7 @@ impl Memory {
         self.storage.compose(name).to_lowercase()
     }
 
-    pub fn has_unsaved(&self) -> bool {
+    pub(crate) fn has_unsaved(&self) -> bool {
         !self.unsaved.is_empty()
     }
 

@@ -10,20 +10,20 @@ use super::Tick;
 const OUTLIER_FACTOR: u64 = 4;
 
 /// Returns a value's position within a range, from 0 to 1.
-pub fn fraction_of_range(value: u64, (least, most): (u64, u64)) -> f64 {
+pub(crate) fn fraction_of_range(value: u64, (least, most): (u64, u64)) -> f64 {
     let offset = value.clamp(least, most.max(least)) - least;
     offset as f64 / most.saturating_sub(least).max(1) as f64
 }
 
 /// Returns the smallest step of the form 1, 2 or 5 times a power of ten that divides `range` into at most `parts`
 /// parts.
-pub fn round_step_size(range: u64, parts: u64) -> u64 {
+pub(crate) fn round_step_size(range: u64, parts: u64) -> u64 {
     smallest_round(|step| range <= step.saturating_mul(parts))
 }
 
 /// Returns a round maximum for an axis that starts at zero. The axis covers `level` and all values, except that the
 /// highest 5% of the values are left out if they are far above the rest.
-pub fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
+pub(crate) fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
     values.sort();
     let most = values.last().copied().unwrap_or(0);
     let usual = values.get(values.len() * 19 / 20).copied().unwrap_or(0).max(level);
@@ -40,7 +40,7 @@ pub fn axis_max(mut values: Vec<u64>, level: u64) -> u64 {
 }
 
 /// Returns about `parts` round values between `least` and `most`.
-pub fn round_tick_values(least: u64, most: u64, parts: u64) -> Vec<u64> {
+pub(crate) fn round_tick_values(least: u64, most: u64, parts: u64) -> Vec<u64> {
     let step = round_step_size(most - least.min(most), parts);
     let first = least.div_ceil(step) * step;
     (0..=parts).map(|i| first.saturating_add(i * step)).take_while(|&value| value <= most).collect()
@@ -56,7 +56,7 @@ pub fn format_value(scale: Scale, value: u64) -> String {
     if rest.is_empty() { text } else { language::number(format!("{text}.{rest}")) }
 }
 
-pub fn axis_ticks(
+pub(crate) fn axis_ticks(
     least: u64,
     most: u64,
     scale: Scale,
@@ -77,7 +77,7 @@ pub fn axis_ticks(
 }
 
 /// Formats the title of an axis: `offered (requests/s)`.
-pub fn axis_title(name: &str, unit: &str) -> String {
+pub(crate) fn axis_title(name: &str, unit: &str) -> String {
     match (name, unit) {
         (name, "") => name.to_string(),
         ("", unit) => unit.to_string(),

@@ -232,7 +232,7 @@ fn fold_columns(columns: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
 
 /// Returns a thumbnail layout. A system of peers shows only its members, on an ellipse. A system with tiers shows all
 /// its nodes, in columns.
-pub fn thumbnail_layout(nodes: &[SceneNode], (width, height): (f64, f64)) -> Ring {
+pub(crate) fn thumbnail_layout(nodes: &[SceneNode], (width, height): (f64, f64)) -> Ring {
     let structure = LayoutStructure::new(nodes);
     let rows = structure.columns.iter().map(|column| column.len()).max().unwrap_or(1);
     let radius_in_column = height / (2.0 * rows as f64) - 3.0;

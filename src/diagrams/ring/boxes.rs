@@ -5,9 +5,9 @@ pub use faultline_picture::Rect;
 use super::{Detail, Point};
 
 /// The space that a timer's arc needs outside the node.
-pub const TIMER_ARC_SPACE: f64 = 9.0;
+pub(crate) const TIMER_ARC_SPACE: f64 = 9.0;
 /// The space that a node without a timer arc needs outside its radius.
-pub const RIM_SPACE: f64 = 2.0;
+pub(crate) const RIM_SPACE: f64 = 2.0;
 /// The gap between a node and its caption.
 const CAPTION_GAP: f64 = 5.0;
 
@@ -65,7 +65,7 @@ fn caption_size(detail: Detail, is_client: bool) -> (f64, f64) {
 }
 
 /// Returns the caption area of a node with this centre and radius.
-pub fn caption_area(
+pub(crate) fn caption_area(
     detail: Detail,
     side: Side,
     at: Point,

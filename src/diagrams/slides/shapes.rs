@@ -34,7 +34,7 @@ impl SvgWriter {
         let _ = self.svg.write_fmt(part);
     }
 
-    pub fn draw_path(&mut self, d: &str, fill: &str, edge: Option<Stroke>) {
+    pub(crate) fn draw_path(&mut self, d: &str, fill: &str, edge: Option<Stroke>) {
         self.append(format_args!("<path d=\"{d}\" fill=\"{fill}\""));
         if let Some((colour, thick, dashes)) = edge {
             self.append(format_args!(" stroke=\"{colour}\" stroke-width=\"{thick:.1}\""));
@@ -75,23 +75,23 @@ impl SvgWriter {
         self.draw_path(&d, fill, edge);
     }
 
-    pub fn draw_circle(&mut self, at: Point, r: f64, fill: &str, edge: Option<Stroke>) {
+    pub(crate) fn draw_circle(&mut self, at: Point, r: f64, fill: &str, edge: Option<Stroke>) {
         self.draw_rect(Rect::around(at, r), r, fill, edge);
     }
 
     /// Outlines what the slide's sentence is about.
-    pub fn draw_spotlight(&mut self, at: Rect, radius: f64) {
+    pub(crate) fn draw_spotlight(&mut self, at: Rect, radius: f64) {
         self.draw_rect(at, radius, "none", Some((literal_colour(Paint::Doubt), 3.0, "")));
     }
 
     /// Draws a text with its baseline at `at`.
-    pub fn draw_plain_text(&mut self, at: Point, style: TextStyle, text: &str) {
+    pub(crate) fn draw_plain_text(&mut self, at: Point, style: TextStyle, text: &str) {
         self.write_text_element(at, style, text, "");
     }
 
     /// Draws a text with a white halo, so that the text is legible over lines. Few programs support `paint-order`, so
     /// the halo is a separate text element.
-    pub fn draw_text_with_halo(&mut self, at: Point, style: TextStyle, text: &str) {
+    pub(crate) fn draw_text_with_halo(&mut self, at: Point, style: TextStyle, text: &str) {
         let outline = " stroke=\"#ffffff\" stroke-width=\"4\" stroke-linejoin=\"round\"";
         self.write_text_element(at, TextStyle { colour: "#ffffff", ..style }, text, outline);
         self.draw_plain_text(at, style, text);
@@ -120,7 +120,7 @@ impl SvgWriter {
     }
 
     /// Draws one mark of a stage picture.
-    pub fn draw_mark(&mut self, mark: &Mark) {
+    pub(crate) fn draw_mark(&mut self, mark: &Mark) {
         let at = mark.at;
         match &mark.ink {
             MarkShape::Box(it) => self.draw_box(at, it),
@@ -193,7 +193,7 @@ impl SvgWriter {
     }
 
     /// Draws an arrowhead with its tip at `to`.
-    pub fn draw_arrowhead(&mut self, from: Point, to: Point, size: f64, colour: &str) {
+    pub(crate) fn draw_arrowhead(&mut self, from: Point, to: Point, size: f64, colour: &str) {
         let length = from.distance(to).max(1.0);
         let x = (to.x - from.x) / length * size;
         let y = (to.y - from.y) / length * size;

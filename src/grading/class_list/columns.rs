@@ -93,7 +93,7 @@ impl Columns {
     }
 
     /// Returns the columns from which names are read.
-    pub fn of_names(&self) -> Vec<usize> {
+    pub(crate) fn of_names(&self) -> Vec<usize> {
         match (self.first_name, self.last_name) {
             (Some(first), Some(last)) => vec![first, last],
             (first, last) => [first, self.name, last].into_iter().flatten().collect(),
@@ -104,7 +104,7 @@ impl Columns {
     /// come before or after those rows.
     ///
     /// A person has a name and an id, as far as most rows have them. Without ids, a name has several words if most do.
-    pub fn span_of_people(&self, headers: &[String], rows: &[&[String]]) -> Range<usize> {
+    pub(crate) fn span_of_people(&self, headers: &[String], rows: &[&[String]]) -> Range<usize> {
         let id_columns: Vec<usize> =
             ID_HEADERS.iter().filter_map(|header| find_column(headers, &[header])).collect();
         let has_id = |row: &[String]| {
@@ -131,7 +131,7 @@ impl Columns {
     }
 
     /// Returns the name of the student in a row.
-    pub fn name_in(&self, row: &[String]) -> String {
+    pub(crate) fn name_in(&self, row: &[String]) -> String {
         let first = cell(row, self.first_name);
         let last = cell(row, self.last_name);
         if !first.is_empty() && !last.is_empty() {
@@ -213,7 +213,7 @@ pub(super) fn is_personal(header: &str) -> bool {
 }
 
 /// Returns whether this is the header of a column that Brightspace computes from the points, and does not import.
-pub fn is_computed(header: &str) -> bool {
+pub(crate) fn is_computed(header: &str) -> bool {
     let kinds = [" Weighted Grade", " Scheme Symbol", " Numerator", " Denominator"];
     kinds.iter().any(|kind| header.contains(kind))
 }
@@ -234,13 +234,13 @@ pub(super) fn platform_of(headers: &[String], rows: &[Vec<String>]) -> Option<Pl
 }
 
 /// Returns the column index of the first of `headers` that occurs in `row`.
-pub fn find_column(row: &[String], headers: &[&str]) -> Option<usize> {
+pub(crate) fn find_column(row: &[String], headers: &[&str]) -> Option<usize> {
     let row: Vec<String> = row.iter().map(|cell| letters(cell)).collect();
     headers.iter().find_map(|header| row.iter().position(|cell| cell == header))
 }
 
 /// Returns whether this is Canvas's row with the maximum points of each assignment.
-pub fn is_points_row(row: &[String]) -> bool {
+pub(crate) fn is_points_row(row: &[String]) -> bool {
     row.first().is_some_and(|cell| cell.trim() == "Points Possible")
 }
 

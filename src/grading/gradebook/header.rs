@@ -54,7 +54,7 @@ impl HeaderFormat {
     }
 
     /// Returns a title without the characters that have a meaning in the platform's headers, or that it may refuse.
-    pub fn permitted_title(self, title: &str) -> String {
+    pub(crate) fn permitted_title(self, title: &str) -> String {
         let refused = match self {
             HeaderFormat::Plain => return title.into(),
             HeaderFormat::Brightspace => "/\"*<>+=|,%",

@@ -14,7 +14,7 @@ impl Maximum {
         format!("{:.2}", self.number * share).replace('.', self.decimal_mark)
     }
 
-    pub fn with_decimal_comma(self) -> Maximum {
+    pub(crate) fn with_decimal_comma(self) -> Maximum {
         Maximum { decimal_mark: ",", ..self }
     }
 

@@ -36,7 +36,7 @@ impl NamedLesson {
     }
 
     /// Returns whether this is a text of the task that a submission names.
-    pub fn is_for(&self, submitted: &LessonRef) -> bool {
+    pub(crate) fn is_for(&self, submitted: &LessonRef) -> bool {
         self.about.sum == submitted.sum || task_name(&self.about) == task_name(submitted)
     }
 }
@@ -96,12 +96,15 @@ pub(super) struct Keys {
 }
 
 impl Keys {
-    pub fn lessons_for(&self, about: &LessonRef) -> impl DoubleEndedIterator<Item = &NamedLesson> {
+    pub(crate) fn lessons_for(
+        &self,
+        about: &LessonRef,
+    ) -> impl DoubleEndedIterator<Item = &NamedLesson> {
         self.lessons.iter().filter(|it| it.is_for(about))
     }
 
     /// Drops the keys for seeds that come from names. Each serves only one student.
-    pub fn forget_personal_keys(&mut self) {
+    pub(crate) fn forget_personal_keys(&mut self) {
         self.cache.retain(|(_, seed), _| seed.is_none());
     }
 

@@ -6,7 +6,7 @@ use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::Event;
 
 /// Returns the text of a file that may be HTML.
-pub fn extract_text(text: &str) -> String {
+pub(crate) fn extract_text(text: &str) -> String {
     let has =
         |tag: &[u8]| text.as_bytes().windows(tag.len()).any(|part| part.eq_ignore_ascii_case(tag));
     let is_html =
@@ -15,7 +15,7 @@ pub fn extract_text(text: &str) -> String {
 }
 
 /// Returns the text that a browser shows.
-pub fn html_text(html: &str) -> String {
+pub(crate) fn html_text(html: &str) -> String {
     let mut emitter = DefaultEmitter::default();
     emitter.naively_switch_states(true);
 
@@ -43,7 +43,7 @@ pub fn html_text(html: &str) -> String {
 }
 
 /// Returns the text of a Word or OpenDocument body without tracked deletions, or `None` if it is not valid XML.
-pub fn office_text(xml: &[u8]) -> Option<String> {
+pub(crate) fn office_text(xml: &[u8]) -> Option<String> {
     let mut reader = Reader::from_reader(xml);
     let mut text = String::new();
 

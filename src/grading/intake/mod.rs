@@ -87,7 +87,7 @@ pub fn is_hidden_path(path: &str) -> bool {
 }
 
 /// Returns the documents in a file. The result is empty only if Faultline or a platform has written the file.
-pub fn read_documents(path: &str, bytes: &[u8]) -> Vec<Document> {
+pub(crate) fn read_documents(path: &str, bytes: &[u8]) -> Vec<Document> {
     let source = DocumentSource::from_path(path);
     if bytes.len() as u64 > FILE_MAX {
         return source.single_document(Err(FILE_TOO_LARGE.into()));

@@ -61,7 +61,7 @@ impl Table {
     }
 
     /// Returns a table with one column, which has this header and then each line of a text that is not blank.
-    pub fn of_lines(header: &str, text: &str) -> Table {
+    pub(crate) fn of_lines(header: &str, text: &str) -> Table {
         let mut table = Table { separator: b',', rows: vec![vec![header.into()]], lines: vec![1] };
         for (start, line) in line_starts(text) {
             let cell = text[start..].split(['\r', '\n']).next().unwrap_or_default();
@@ -90,13 +90,13 @@ fn line_starts(text: &str) -> impl Iterator<Item = (usize, usize)> {
     })
 }
 
-pub fn is_email_address(cell: &str) -> bool {
+pub(crate) fn is_email_address(cell: &str) -> bool {
     cell.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.'))
         && !cell.trim().contains(char::is_whitespace)
 }
 
 /// Returns a document for each row below the header.
-pub fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Document> {
+pub(crate) fn documents_from_form_rows(source: &DocumentSource, text: &str) -> Vec<Document> {
     // Ignore Faultline's own output, including an empty file to which that output is about to be written.
     if text.is_empty() && source.id.is_empty()
         || OUTPUT_TABLE_HEADERS.iter().any(|header| text.starts_with(header))

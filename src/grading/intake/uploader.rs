@@ -27,19 +27,19 @@ pub struct Uploader<'a> {
 impl<'a> Uploader<'a> {
     /// Parses a path. The outermost name counts, because a student chooses the ones inside it. Any file name may look
     /// like one from Canvas, so that is tried last, and only at the end.
-    pub fn of_path(path: &'a str) -> Option<Uploader<'a>> {
+    pub(crate) fn of_path(path: &'a str) -> Option<Uploader<'a>> {
         distinct_names(path).next().or_else(|| canvas_name(path.rsplit(SEPARATORS).next()?))
     }
 
     /// Returns the uploader with this number in a path that may lead through archives and emails.
-    pub fn with_number(path: &'a str, number: &str) -> Option<Uploader<'a>> {
+    pub(crate) fn with_number(path: &'a str, number: &str) -> Option<Uploader<'a>> {
         let canvas = path.rsplit(SEPARATORS).filter_map(canvas_name);
         distinct_names(path).chain(canvas).find(|it| it.number == number)
     }
 }
 
 /// Returns whether Sakai puts a file with this path and text into every student's folder, whatever they submit.
-pub fn is_sakai_boilerplate(path: &str, text: &str) -> bool {
+pub(crate) fn is_sakai_boilerplate(path: &str, text: &str) -> bool {
     let mut parts = path.rsplit(SEPARATORS);
     let file = parts.next().unwrap_or_default();
     let is_own = ["timestamp.txt", "comments.txt", "feedbackText.html"].contains(&file)

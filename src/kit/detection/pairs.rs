@@ -382,7 +382,7 @@ impl Pairs {
     }
 
     /// Returns the number of wrong opinions and the total number of opinions, among the monitors that are up.
-    pub fn count_wrong_opinions<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
+    pub(crate) fn count_wrong_opinions<P: Protocol>(&self, world: &World<P>) -> (u32, u32) {
         let up = |pair: &&MonitoringPair| world.condition(pair.watcher) == Some(Condition::Up);
         let all = self.pairs.iter().filter(up);
         let wrong = all.clone().filter(|pair| pair.is_wrong(world)).count();

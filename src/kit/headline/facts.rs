@@ -27,7 +27,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether the failure is [fading](faultline_sim::RequestLog::is_failure_fading).
-    pub fn is_fading(&self) -> bool {
+    pub(crate) fn is_fading(&self) -> bool {
         self.is_failing() && self.run.requests().is_some_and(|log| log.is_failure_fading())
     }
 

@@ -90,7 +90,7 @@ impl JobClient {
     }
 
     /// Returns whether the client is working on this task or delivering its result.
-    pub fn works_on(&self, task: TaskId) -> bool {
+    pub(crate) fn works_on(&self, task: TaskId) -> bool {
         let (Activity::Working { task: own } | Activity::Delivering { task: own }) = self.doing
         else {
             return false;

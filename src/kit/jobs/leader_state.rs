@@ -186,7 +186,7 @@ impl LeaderState {
     }
 
     /// Returns whether this member lists the task as unfinished.
-    pub fn has_open(&self, task: TaskId) -> bool {
+    pub(crate) fn has_open(&self, task: TaskId) -> bool {
         self.tasks.get(&task.number).is_some_and(|known| known.id == task && !known.done)
     }
 

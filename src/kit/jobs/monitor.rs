@@ -246,16 +246,6 @@ impl JobMonitor {
         (self.wrong_results(world) > 0).then_some(what)
     }
 
-    /// Returns how many running clients cannot finish their work because they cannot reach the storage, if any.
-    pub fn clients_without_storage<P: JobView>(world: &World<P>) -> Option<usize> {
-        let storage = *world.roster().all('s').first()?;
-        let is_blocked = |id: &&NodeId| {
-            world.condition(**id) == Some(Condition::Up)
-                && !(world.reaches(**id, storage) && world.reaches(storage, **id))
-        };
-        Some(world.roster().all('w').iter().filter(is_blocked).count()).filter(|count| *count > 0)
-    }
-
     /// Returns the number of job clients.
     pub fn client_count(&self) -> usize {
         self.clients.len()

@@ -36,7 +36,7 @@ const BUCKET_WIDTH: Span = Span::from_ms(100);
 
 /// Number of 100 ms buckets that make up the "last second": ten complete buckets and the current bucket. With fewer
 /// buckets, the answers to one burst would be forgotten before the next burst arrives a second later.
-pub const RECENT_BUCKETS: usize = 11;
+pub(crate) const RECENT_BUCKETS: usize = 11;
 
 /// The grace period, in buckets. Requests offered in this many of the newest buckets do not count as unserved yet.
 /// Without the grace period, every run would start with a failure.

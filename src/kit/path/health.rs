@@ -48,7 +48,7 @@ impl Health {
     }
 
     /// Makes requests fail in a repeating pattern, in which `true` is a failure.
-    pub fn set_pattern(&mut self, pattern: Vec<bool>) {
+    pub(crate) fn set_pattern(&mut self, pattern: Vec<bool>) {
         self.pattern = Rc::new(pattern);
         self.pattern_index = 0;
     }

@@ -10,7 +10,7 @@ use faultline_sim::panel::{Line, Scale};
 use faultline_sim::{Metric, Panel, Span, Time, Value, msg};
 
 /// The percentiles that are shown, with their labels.
-pub const PERCENTILES: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)];
+pub(crate) const PERCENTILES: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)];
 
 /// The heading of the latency chart.
 const CHART_TITLE: &str = "Latency of served requests";

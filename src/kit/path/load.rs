@@ -80,7 +80,7 @@ pub struct Plan {
 
 /// Returns the delay before the load generator's first request, or `None` for manual and closed arrivals, which do not
 /// use the generator. `unit` returns a uniform random number in (0, 1).
-pub fn first_arrival_delay(plan: Plan, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
+pub(crate) fn first_arrival_delay(plan: Plan, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
     match plan.arrivals {
         Arrivals::ByHand | Arrivals::Closed => None,
         Arrivals::Constant => Some(interval_at_rate(plan.rate)),
@@ -92,7 +92,11 @@ pub fn first_arrival_delay(plan: Plan, unit: &mut dyn FnMut() -> f64) -> Option<
 }
 
 /// Returns the delay before the generator's next request, if there is one. `now` is the time since the client started.
-pub fn next_arrival_delay(plan: Plan, now: Span, unit: &mut dyn FnMut() -> f64) -> Option<Span> {
+pub(crate) fn next_arrival_delay(
+    plan: Plan,
+    now: Span,
+    unit: &mut dyn FnMut() -> f64,
+) -> Option<Span> {
     match plan.arrivals {
         Arrivals::ByHand | Arrivals::Batch | Arrivals::Closed => None,
         Arrivals::Constant => Some(interval_at_rate(plan.rate)),

@@ -240,7 +240,7 @@ pub enum Command<C> {
 }
 
 /// Maximum number of requests in a batch.
-pub const BATCH_MAX: u32 = 5_000;
+pub(crate) const BATCH_MAX: u32 = 5_000;
 
 /// The keywords of the commands that every lab on the path has.
 pub const COMMAND_KEYWORDS: &[&str] = &["request", "batch", "mend"];

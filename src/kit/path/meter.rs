@@ -50,7 +50,7 @@ pub struct ClientLatencies {
 }
 
 /// Number of buckets in the latency histogram.
-pub const LATENCY_BUCKETS: usize = 20;
+pub(crate) const LATENCY_BUCKETS: usize = 20;
 
 /// The width of each bucket in the latency histogram.
 pub const LATENCY_BUCKET_WIDTH: Span = Span::from_ms(100);

@@ -23,7 +23,7 @@ use super::users::Users;
 use super::view;
 
 /// Maximum number of requests in progress at one node. Further requests are rejected.
-pub const JOBS_MAX: usize = 20_000;
+pub(crate) const JOBS_MAX: usize = 20_000;
 
 /// The letter in the ids of clients.
 pub const CLIENT: char = 'c';

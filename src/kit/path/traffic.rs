@@ -64,7 +64,7 @@ impl PoolTraffic {
     }
 
     /// Accounts for the time up to `now`, during which `waiting` requests were queued and `busy` were on threads.
-    pub fn accumulate_occupancy(&mut self, now: Time, waiting: u32, busy: u32) {
+    pub(crate) fn accumulate_occupancy(&mut self, now: Time, waiting: u32, busy: u32) {
         // Skip any time before the longest window.
         let oldest = Time((now.0 / SECOND_US).saturating_sub(LONG_WINDOW_SECS as u64) * SECOND_US);
         let mut from = self.counted_until.max(oldest);
@@ -81,12 +81,12 @@ impl PoolTraffic {
         self.counted_until = self.counted_until.max(now);
     }
 
-    pub fn record_entry(&mut self, location: RequestLocation, now: Time) {
+    pub(crate) fn record_entry(&mut self, location: RequestLocation, now: Time) {
         self.bucket_mut(now).transits[location as usize].entered += 1;
     }
 
     /// Counts the departure of a request that entered `location` at `since`.
-    pub fn record_departure(&mut self, location: RequestLocation, since: Time, now: Time) {
+    pub(crate) fn record_departure(&mut self, location: RequestLocation, since: Time, now: Time) {
         let passing = &mut self.bucket_mut(now).transits[location as usize];
         passing.departed += 1;
         passing.total_stay += now.since(since);
@@ -119,7 +119,7 @@ impl PoolTraffic {
 
     /// Estimates the demand for threads from the arrival rate and the average holding time. If no request has released
     /// its thread yet, the holding time is measured from `oldest`, the time at which the oldest request got its thread.
-    pub fn thread_demand(
+    pub(crate) fn thread_demand(
         &self,
         started_at: Time,
         now: Time,
@@ -137,7 +137,7 @@ impl PoolTraffic {
     }
 
     /// Returns the recent measurements for the queue or the threads, or `None` during the first second.
-    pub fn littles_law_sample(
+    pub(crate) fn littles_law_sample(
         &self,
         location: RequestLocation,
         started_at: Time,

@@ -165,7 +165,7 @@ impl Label {
         self.move_right(shift);
     }
 
-    pub fn move_right(&mut self, distance: f64) {
+    pub(crate) fn move_right(&mut self, distance: f64) {
         self.origin.x += distance;
         self.lines.iter_mut().for_each(|line| line.at.x += distance);
         self.areas = self.lines.iter().map(Mark::area).collect();

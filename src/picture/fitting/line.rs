@@ -49,7 +49,7 @@ impl Setting {
 
     /// Tightens a translation if that saves a line, because a further line would displace what the lab draws below.
     /// Ideographic text is rarely longer than English.
-    pub fn with_fewest_lines(self, text: &str, width: f64, least: f64) -> Setting {
+    pub(crate) fn with_fewest_lines(self, text: &str, width: f64, least: f64) -> Setting {
         if language::current().is_none()
             || self.width(text) <= width
             || text.contains(is_ideographic)

@@ -42,7 +42,7 @@ fn travels(mark: &Mark) -> bool {
 
 impl Canvas<'_> {
     /// Fits every text into `sheet`, and keeps it clear of the `badges` that will be drawn later.
-    pub fn fit_texts(&mut self, sheet: Rect, badges: &[Mark]) {
+    pub(crate) fn fit_texts(&mut self, sheet: Rect, badges: &[Mark]) {
         let mut labels: Vec<Label> = Vec::new();
         for index in 0..self.marks.len() {
             if labels.last().is_none_or(|last| last.marks.end <= index) {

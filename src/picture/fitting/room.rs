@@ -96,7 +96,7 @@ impl Room {
         }
     }
 
-    pub fn avoid_text(&mut self, area: Rect) {
+    pub(crate) fn avoid_text(&mut self, area: Rect) {
         // The least distances allow for the rounding of font sizes.
         let padded = widened(area.inset(-0.02), (2.0 * self.gap).max(0.3));
         if area.width() > 0.0 && padded.overlaps(&self.reach) {
@@ -105,7 +105,7 @@ impl Room {
     }
 
     /// Keeps the label on the box beneath it, and clear of the shapes on that box.
-    pub fn avoid_shapes(&mut self, label: &Label, shapes: &[Shape], avoids_figures: bool) {
+    pub(crate) fn avoid_shapes(&mut self, label: &Label, shapes: &[Shape], avoids_figures: bool) {
         let beneath = Shape::beneath(shapes, label);
         let core = label.core(ENGLISH_SHARE);
         if let Some((_, area)) = beneath {
@@ -128,7 +128,7 @@ impl Room {
     }
 
     /// Returns the free area at the height of `band`, for text of this size. If there is none, its width is not positive.
-    pub fn free_width(&self, band: Rect, size: f64) -> Rect {
+    pub(crate) fn free_width(&self, band: Rect, size: f64) -> Rect {
         let ink = band.inset(size * BLANK_SHARE);
         let mut free =
             Rect { top: band.top, bottom: band.bottom, ..intersection(self.reach, self.frame) };

@@ -40,7 +40,7 @@ pub(super) struct GroupSize {
 impl GroupSize {
     /// Returns the size with up to `factor` times the height. The cards grow a little, and the gaps between replicas
     /// take the rest.
-    pub fn stretched(mut self, factor: f64) -> GroupSize {
+    pub(crate) fn stretched(mut self, factor: f64) -> GroupSize {
         self.card_stretch = factor.min(CARD_STRETCH_MAX);
         self.card_size.1 *= self.card_stretch;
         self.height *= if self.note_lines == 1 && self.padding_and_heading_height.0 > 0.0 {
@@ -54,7 +54,7 @@ impl GroupSize {
 
 impl PositionedSlot<'_> {
     /// Returns the area of the card with this index.
-    pub fn card_area(&self, index: usize) -> Rect {
+    pub(crate) fn card_area(&self, index: usize) -> Rect {
         let GroupSize {
             card_size: (width, height),
             columns: across,

@@ -48,7 +48,12 @@ impl Sheet<'_> {
     }
 
     /// Makes requests selectable: a click in `area` selects the one whose rectangle is nearest.
-    pub fn selectable_requests(&mut self, area: Rect, requests: &[(Rect, Request)], label: &str) {
+    pub(crate) fn selectable_requests(
+        &mut self,
+        area: Rect,
+        requests: &[(Rect, Request)],
+        label: &str,
+    ) {
         let Some((_, first)) = requests.first() else { return };
         let targets = &mut self.canvas.click_targets;
         let key = Key("requests", targets.iter().filter(|it| !it.within.is_empty()).count() as u64);

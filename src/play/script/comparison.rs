@@ -155,7 +155,7 @@ impl Comparison {
     }
 
     /// States the actual value, for a failed expectation.
-    pub fn describe_actual(&self, run: &dyn Run) -> String {
+    pub(crate) fn describe_actual(&self, run: &dyn Run) -> String {
         let name = self.owner.map_or(self.name.clone(), |owner| format!("{owner} {}", self.name));
         match self.actual(run) {
             Some((Value::Number(us), TIME_UNIT)) => format!("`{name}` is {}", Span(us).to_script()),

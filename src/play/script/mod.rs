@@ -260,13 +260,13 @@ impl Line {
     }
 
     /// Returns whether the line is a one-time expectation, which counts towards the grade.
-    pub fn is_one_time_expectation(&self) -> bool {
+    pub(crate) fn is_one_time_expectation(&self) -> bool {
         matches!(self.act, Action::Expect(_)) && !matches!(self.trigger, Trigger::Every(_))
     }
 
     /// Returns whether the line is a one-time expectation or caption. Recordings keep these lines in addition to the
     /// inputs.
-    pub fn is_expectation_or_caption(&self) -> bool {
+    pub(crate) fn is_expectation_or_caption(&self) -> bool {
         let caption = matches!(self.act, Action::Say(_));
         self.is_one_time_expectation() || caption && !matches!(self.trigger, Trigger::Every(_))
     }

@@ -37,17 +37,17 @@ impl ScriptProgress {
     }
 
     /// Returns the position at which the line with this zero-based index was completed, or `None` if it is pending.
-    pub fn completed_position(&self, line: usize) -> Option<StepIndex> {
+    pub(crate) fn completed_position(&self, line: usize) -> Option<StepIndex> {
         self.completed_at(line).map(|(position, _)| position)
     }
 
     /// Like `completed_position`, but also returns the time, because several lines may complete between two steps.
-    pub fn completed_at(&self, line: usize) -> Option<(StepIndex, Time)> {
+    pub(crate) fn completed_at(&self, line: usize) -> Option<(StepIndex, Time)> {
         self.completion(line).map(|change| (change.position, change.time))
     }
 
     /// Returns the text of a completed `say` line with selectors, as it was when the line ran.
-    pub fn expanded_caption(&self, line: usize) -> Option<&str> {
+    pub(crate) fn expanded_caption(&self, line: usize) -> Option<&str> {
         self.completion(line)?.state.caption.as_deref()
     }
 
@@ -61,12 +61,12 @@ impl ScriptProgress {
         self.problems.iter()
     }
 
-    pub fn add_problem(&mut self, problem: Problem) {
+    pub(crate) fn add_problem(&mut self, problem: Problem) {
         self.problems.push(problem);
     }
 
     /// Removes the problem recorded at `time` for the line with this zero-based index. Returns false if there is none.
-    pub fn remove_problem(&mut self, line: usize, time: Time) -> bool {
+    pub(crate) fn remove_problem(&mut self, line: usize, time: Time) -> bool {
         let number = self.runner.script().lines[line].number;
         let is_match = |problem: &&Problem| (problem.line, problem.time) == (number, time);
         let Some(index) = self.problems.iter().position(|problem| is_match(&problem)) else {
@@ -79,7 +79,7 @@ impl ScriptProgress {
     }
 
     /// Records the runner's state if it has changed. `run` must be at its end.
-    pub fn record_state(&mut self, run: &dyn Run) {
+    pub(crate) fn record_state(&mut self, run: &dyn Run) {
         let state = self.runner.state();
         let known = self.state_changes.last().map(|change| change.state.version());
         if known != Some(state.version()) {

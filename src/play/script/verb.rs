@@ -168,7 +168,7 @@ impl Verb {
     }
 
     /// Returns whether the action applies to a message.
-    pub fn is_about_message(self) -> bool {
+    pub(crate) fn is_about_message(self) -> bool {
         matches!(self.arguments(), Arguments::Message | Arguments::MessageAndTime)
     }
 
@@ -228,7 +228,7 @@ impl ActionWords {
     }
 
     /// Returns the message, if the action names one by its id.
-    pub fn message_id(&self) -> Option<MsgId> {
+    pub(crate) fn message_id(&self) -> Option<MsgId> {
         if self.verb.is_about_message() { self.argument(0).parse().ok() } else { None }
     }
 

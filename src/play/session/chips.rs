@@ -198,7 +198,7 @@ impl Session {
 
     /// Applies `input`, which targets the message `original` in another run. The input is retargeted to the
     /// corresponding message in this run.
-    pub fn act_like(
+    pub(crate) fn act_like(
         &mut self,
         input: &Input,
         original: &Envelope,

@@ -36,9 +36,4 @@ impl Session {
         let segment = |pair: &[Time]| Segment::shown_for(pair[0], pair[1], MOMENT_US);
         Rhythm::from_segments(times.windows(2).map(segment).collect())
     }
-
-    /// Jumps to the end of what [`direct`](Session::direct) would pace. Returns `false` if there is nothing to pace.
-    pub fn skip_to_result(&mut self, tempo: Span) -> bool {
-        self.direct(tempo).map(|rhythm| self.seek_time(rhythm.end())).is_some()
-    }
 }

@@ -157,12 +157,12 @@ impl History {
     }
 
     /// Extends the end of the run to `time`, if that is later.
-    pub fn extend_to(&mut self, time: Time) {
+    pub(crate) fn extend_to(&mut self, time: Time) {
         self.end = self.end.max(time);
     }
 
     /// Returns the input applied at this step, if any.
-    pub fn input_at(&self, step: StepIndex) -> Option<&Recorded> {
+    pub(crate) fn input_at(&self, step: StepIndex) -> Option<&Recorded> {
         let index = self.inputs.partition_point(|recorded| recorded.step < step);
         self.inputs.get(index).filter(|recorded| recorded.step == step)
     }
@@ -175,7 +175,7 @@ impl History {
     }
 
     /// Returns whether a view has recently requested the text of the newest step.
-    pub fn is_being_read(&self) -> bool {
+    pub(crate) fn is_being_read(&self) -> bool {
         self.len() < self.formats_until
     }
 
@@ -205,7 +205,7 @@ impl History {
 
     /// Like [`History::push`], but does not cache the step's full record. [`History::steps`] replays the step when it
     /// is requested.
-    pub fn push_outline(&mut self, step: Rc<Step>, input: Option<Recorded>, run: &dyn Run) {
+    pub(crate) fn push_outline(&mut self, step: Rc<Step>, input: Option<Recorded>, run: &dyn Run) {
         debug_assert_eq!(step.index, self.len(), "a run grows at its end");
         if let Some(input) = input {
             self.inputs.push(input);
@@ -222,7 +222,7 @@ impl History {
     }
 
     /// Marks the last input as part of the same action as the preceding input.
-    pub fn join_last_input(&mut self) {
+    pub(crate) fn join_last_input(&mut self) {
         if let Some(mut last) = self.inputs.last().cloned() {
             last.joined = true;
             self.inputs.pop();
@@ -232,7 +232,7 @@ impl History {
 
     /// Saves `run` as the snapshot of the history's end, provided that `run` is positioned at that end. Called before
     /// seeking elsewhere.
-    pub fn save_tip(&mut self, run: Box<dyn Run>) {
+    pub(crate) fn save_tip(&mut self, run: Box<dyn Run>) {
         if run.next_step() == self.len() {
             self.tip = Some(Rc::from(run));
         }
@@ -244,7 +244,7 @@ impl History {
     }
 
     /// Reconstructs the run at `position`. Its clock is between the previous step's time and `time`.
-    pub fn run_at(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
+    pub(crate) fn run_at(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
         let mut run = self.nearest_snapshot(position, time);
         while run.next_step() < position {
             self.replay_without_recording(run.as_mut());
@@ -314,13 +314,13 @@ impl History {
     }
 
     /// Returns the total number of messages in all keyframes.
-    pub fn keyframe_message_count(&self) -> usize {
+    pub(crate) fn keyframe_message_count(&self) -> usize {
         self.keyframes.iter().map(|keyframe| keyframe.message_count).sum()
     }
 
     /// Returns the number of keyframes and of cached blocks.
     #[cfg(test)]
-    pub fn cache_sizes(&self) -> (usize, usize) {
+    pub(crate) fn cache_sizes(&self) -> (usize, usize) {
         (self.keyframes.len(), self.cached_blocks.len())
     }
 
@@ -337,7 +337,7 @@ impl History {
     }
 
     /// Like [`History::replay`], but may omit the step's text.
-    pub fn replay_outline(&self, run: &mut dyn Run) -> Box<Step> {
+    pub(crate) fn replay_outline(&self, run: &mut dyn Run) -> Box<Step> {
         match self.input_at(run.next_step()) {
             Some(_) => self.replay(run),
             None => run.step_outline().expect("there was a step here the first time"),

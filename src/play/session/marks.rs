@@ -99,7 +99,7 @@ impl Marks {
     }
 
     /// Returns the first turning point at or after position `from`.
-    pub fn turning_from(&self, from: StepIndex) -> Option<StepIndex> {
+    pub(crate) fn turning_from(&self, from: StepIndex) -> Option<StepIndex> {
         self.range(from..self.len()).find(|(_, mark)| mark.turning).map(|(step, _)| step)
     }
 

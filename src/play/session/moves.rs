@@ -7,7 +7,7 @@ use super::{Halt, STEPS_PER_MOVE_MAX, Session};
 
 impl Session {
     /// The simulated time between two of the learner's moves, however long the learner thinks.
-    pub const MOVE_INTERVAL: Span = Span::from_ms(10);
+    pub(crate) const MOVE_INTERVAL: Span = Span::from_ms(10);
 
     /// Returns whether the network is manual at the playback position.
     pub fn is_network_manual(&self) -> bool {

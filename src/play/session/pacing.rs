@@ -94,7 +94,7 @@ impl Rhythm {
 
 impl Segment {
     /// Returns a segment that plays for `playback_us`, unless that would be slower than [`SLOWDOWN_MAX`] allows.
-    pub fn shown_for(from: Time, until: Time, playback_us: u64) -> Segment {
+    pub(crate) fn shown_for(from: Time, until: Time, playback_us: u64) -> Segment {
         Segment { from, until, playback_us: playback_us.min(until.since(from).us() * SLOWDOWN_MAX) }
     }
 

@@ -152,7 +152,7 @@ impl Session {
     }
 
     /// Returns the exact script of any stored run, up to the end of its computed part.
-    pub fn script_of(&mut self, id: RunId) -> Option<Script> {
+    pub(crate) fn script_of(&mut self, id: RunId) -> Option<Script> {
         let shown = self.runs[self.current_index].id;
         let here = self.current_position();
         let found = self.switch_run(id);

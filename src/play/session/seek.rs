@@ -53,7 +53,7 @@ impl Session {
     }
 
     /// Seeks back to the previous [delivery or loss](Session::step_to_delivery), or to the start if there is none.
-    pub fn back_to_delivery(&mut self, node: Option<NodeId>) -> MoveResult {
+    pub(crate) fn back_to_delivery(&mut self, node: Option<NodeId>) -> MoveResult {
         let met = self.last_delivery(0..self.position().saturating_sub(1), node);
         self.seek_step(met.map_or(0, |step| step + 1))
     }
@@ -72,7 +72,7 @@ impl Session {
     }
 
     /// Advances to the next event of `node`.
-    pub fn step_to_event_of(&mut self, node: NodeId) -> MoveResult {
+    pub(crate) fn step_to_event_of(&mut self, node: NodeId) -> MoveResult {
         self.step_forward_while(STEPS_PER_MOVE_MAX, |step| {
             if step.node == Some(node) { SeekControl::Stop } else { SeekControl::Continue }
         })
@@ -84,7 +84,7 @@ impl Session {
     }
 
     /// Advances to the next turning point, by at most `span`.
-    pub fn step_to_change_within(&mut self, span: Span) -> MoveResult {
+    pub(crate) fn step_to_change_within(&mut self, span: Span) -> MoveResult {
         let until = self.clock() + span;
         if let Some(known) = self.marks().turning_from(self.position())
             && self.marks().get(known).is_some_and(|mark| mark.time <= until)

@@ -94,7 +94,7 @@ impl Session {
 
     /// Makes the actions so far a part of [opening this run](Session::open_run), so that one undo returns to the
     /// earlier run.
-    pub fn merge_actions_into_opening(&mut self) {
+    pub(crate) fn merge_actions_into_opening(&mut self) {
         let position = self.position();
         if let Some(target) = &mut self.runs[self.current_index].undo_target {
             target.first_step_after_edit = position;

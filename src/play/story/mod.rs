@@ -125,7 +125,7 @@ impl Story {
     }
 
     /// Returns the run of a stop, with its captions, up to that stop. For the opening, it is the first run.
-    pub fn script_to(&self, stop: usize) -> Option<Script> {
+    pub(crate) fn script_to(&self, stop: usize) -> Option<Script> {
         let Some(index) = stop.checked_sub(1) else { return self.scripts.first().cloned() };
         let mut stops =
             self.parts.iter().flat_map(|part| part.captions.iter().map(move |it| (part, it)));

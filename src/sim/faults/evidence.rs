@@ -71,27 +71,27 @@ pub(super) struct Evidence {
 impl Evidence {
     /// Returns whether the system has shown that it can serve the requests that the fault obstructs. One such request
     /// is not enough, because its answer may already have been on its way.
-    pub fn is_survivable(&self) -> bool {
+    pub(crate) fn is_survivable(&self) -> bool {
         self.served_without_failure > 1 || self.served > self.harmed
     }
 
     /// Returns whether the fault can do harm without obstructing a request, as additional load does.
-    pub fn is_indirect(&self) -> bool {
+    pub(crate) fn is_indirect(&self) -> bool {
         matches!(self.kind, FaultKind::Delay(_) | FaultKind::Other) && !self.has_met_request()
     }
 
     /// Returns whether a request that the fault obstructed has ended.
-    pub fn has_met_request(&self) -> bool {
+    pub(crate) fn has_met_request(&self) -> bool {
         self.harmed + self.served > 0
     }
 
     /// Returns whether a request that the fault obstructed was harmed.
-    pub fn has_done_harm(&self) -> bool {
+    pub(crate) fn has_done_harm(&self) -> bool {
         self.harmed > 0
     }
 
     /// Returns whether the fault is a delay that is too short to explain anything.
-    pub fn is_negligible(&self) -> bool {
+    pub(crate) fn is_negligible(&self) -> bool {
         matches!(self.kind, FaultKind::Delay(delay) if delay <= NEGLIGIBLE_DELAY)
     }
 }

@@ -105,7 +105,7 @@ pub const NOT_SERVED: &str = msg!("users are not served");
 
 /// Maximum number of fault records kept. The same limit applies to false alarms. The oldest fault that has ended and
 /// does no harm is evicted first.
-pub const RECORDS_MAX: usize = 256;
+pub(crate) const RECORDS_MAX: usize = 256;
 
 /// Maximum number of entries in one fault's history. When the limit is exceeded, an entry is evicted: the oldest entry
 /// whose stage occurs again later in the history.

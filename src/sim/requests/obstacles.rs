@@ -40,25 +40,10 @@ impl RequestLog {
         }
     }
 
-    /// Returns the faults that stood in the way of the latest harmed request, newest first.
-    pub fn latest_obstacles(&self) -> impl Iterator<Item = FaultId> {
-        self.last_harm_obstacles.into_iter().flatten()
-    }
-
     /// Counts the open requests that a fault has held up for a noticeable time. If `has_error` is true, the fault need
     /// not be known.
     pub fn held_up(&self, now: Time, has_error: bool) -> u32 {
         self.held_up_requests(now, has_error).map(|it| it.count as u32).sum()
-    }
-
-    /// Returns whether this fault is the latest obstacle of a request that is [held up](Self::held_up).
-    pub fn is_holding_up(&self, fault: FaultId, now: Time) -> bool {
-        self.held_up_requests(now, false).any(|it| it.obstacles[0] == Some(fault))
-    }
-
-    /// Returns whether a request that is [held up](Self::held_up) has met this fault at all.
-    pub fn has_held_up(&self, fault: FaultId, now: Time) -> bool {
-        self.held_up_requests(now, false).any(|it| it.obstacles.contains(&Some(fault)))
     }
 
     fn held_up_requests(&self, now: Time, has_error: bool) -> impl Iterator<Item = &Request> {
@@ -76,11 +61,6 @@ impl RequestLog {
     /// Returns whether any open request has met a fault, however recently.
     pub(super) fn has_obstructed_request(&self) -> bool {
         self.open_requests.iter().any(|it| it.obstacles[0].is_some() && !it.is_unattended)
-    }
-
-    /// Returns whether a client has waited for a noticeable time.
-    pub fn is_client_delayed(&self, client: usize, now: Time) -> bool {
-        self.held_up_requests(now, true).any(|it| it.client == client)
     }
 
     /// Counts the clients or items that are not failing, but have waited for a noticeable time.

@@ -123,14 +123,8 @@ impl RequestLog {
     }
 
     /// Returns whether the latest outcome of any request is an answer after its deadline.
-    pub fn is_latest_answer_late(&self) -> bool {
+    pub(crate) fn is_latest_answer_late(&self) -> bool {
         self.latest_status.last_outcome == Some(Outcome::Late)
-    }
-
-    /// Returns whether a crowd has had no outcome for a whole [`WINDOW`].
-    pub fn is_crowd_silent(&self, now: Time) -> bool {
-        matches!(self.audience, Audience::Crowd(_))
-            && self.crowd_outcomes.back().is_none_or(|(at, ..)| now.since(*at) >= WINDOW)
     }
 
     /// Returns the users of the service.

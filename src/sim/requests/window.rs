@@ -6,13 +6,6 @@ use crate::time::Time;
 use super::{Outcome, Request, RequestLog, WINDOW};
 
 impl RequestLog {
-    /// Returns the percentage of the harmed requests in a crowd's window that met a fault.
-    pub fn percent_harmed_by(&self, fault: FaultId) -> u64 {
-        let harmed = self.crowd_outcomes.iter().filter(|it| it.1.is_harmful());
-        let count: u64 = harmed.filter(|it| it.3.contains(&Some(fault))).map(|it| it.2).sum();
-        100 * count / self.crowd_counts.harmed().max(1)
-    }
-
     /// Moves a crowd's window to a time between two assessments, as far as that changes no verdict.
     pub fn move_window(&mut self, now: Time) {
         self.forget_outcomes(now, |log, outcome, count| match outcome {

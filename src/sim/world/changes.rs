@@ -6,7 +6,7 @@ use crate::trace::Change;
 use crate::view::{Look, NodeView, Value};
 
 /// Appends the differences between two views of a node to `changes`.
-pub fn diff_views(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
+pub(crate) fn diff_views(mut before: NodeView, after: &NodeView, changes: &mut Vec<Change>) {
     if !is_same_name(before.role, after.role) {
         changes.push(Change {
             field: "role",

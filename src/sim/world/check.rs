@@ -50,7 +50,7 @@ pub enum MessageEdit {
 
 impl Core {
     /// Validates an input. `nodes` parses the input if it is protocol-specific.
-    pub fn validate_input(
+    pub(crate) fn validate_input(
         &self,
         nodes: &mut dyn Nodes,
         input: &Input,

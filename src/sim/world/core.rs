@@ -123,19 +123,19 @@ impl Core {
         Some(self.slots[self.roster.slot(id)?].condition)
     }
 
-    pub fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
+    pub(crate) fn can_reach(&self, from: NodeId, to: NodeId) -> bool {
         let up = |id| self.condition(id) == Some(Condition::Up);
         up(from) && up(to) && !self.is_cut(from, to)
     }
 
-    pub fn responds_without_delay(&self, slot: usize) -> bool {
+    pub(crate) fn responds_without_delay(&self, slot: usize) -> bool {
         let slot = &self.slots[slot];
         slot.condition == Condition::Up
             && slot.processing_delay == Span::ZERO
             && slot.busy_until <= self.now
     }
 
-    pub fn has_only_crash_faults(&self) -> bool {
+    pub(crate) fn has_only_crash_faults(&self) -> bool {
         let healthy = |link: &Link| link.cut_fault.is_none() && !link.has_override;
         let is_healthy_or_crashed = |slot: &Slot| {
             slot.condition == Condition::Down
@@ -235,11 +235,11 @@ impl Core {
 
     /// Returns the record of the current step, unless it is unrecorded or only an outline.
     #[inline(always)]
-    pub fn full_record(&mut self) -> Option<&mut Step> {
+    pub(crate) fn full_record(&mut self) -> Option<&mut Step> {
         if self.is_outline { None } else { self.record.as_deref_mut() }
     }
 
-    pub fn last_step_position(&self) -> RunPoint {
+    pub(crate) fn last_step_position(&self) -> RunPoint {
         RunPoint {
             time: self.last_step.time,
             step: self.last_step.index,
@@ -270,7 +270,7 @@ impl Core {
     }
 
     /// Calls a node's handler and applies its effects.
-    pub fn call_handler(&mut self, nodes: &mut dyn Nodes, slot: usize, call: HandlerCall) {
+    pub(crate) fn call_handler(&mut self, nodes: &mut dyn Nodes, slot: usize, call: HandlerCall) {
         let cached_view = self.cached_views.get_mut(slot).and_then(Option::take);
         let before = cached_view.or_else(|| self.record.as_ref().and_then(|_| nodes.view(slot)));
         let hung_by =
@@ -303,7 +303,7 @@ impl Core {
         self.cached_views[slot] = after;
     }
 
-    pub fn link_index(&self, from: usize, to: usize) -> usize {
+    pub(crate) fn link_index(&self, from: usize, to: usize) -> usize {
         from * self.slots.len() + to
     }
 }
@@ -311,7 +311,7 @@ impl Core {
 /// Preallocates `count` items if `list` is empty. For the lists in a step's record, this is faster and smaller than
 /// letting them grow.
 #[inline(always)]
-pub fn reserve_if_empty<T>(list: &mut Vec<T>, count: usize) {
+pub(crate) fn reserve_if_empty<T>(list: &mut Vec<T>, count: usize) {
     if list.is_empty() {
         *list = Vec::with_capacity(count);
     }

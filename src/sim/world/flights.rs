@@ -118,7 +118,7 @@ impl Flights {
 
     /// Like [`Flights::envelope`], but moves the text out of the cache instead of copying it.
     #[inline(always)]
-    pub fn take_envelope(&mut self, index: u32, nodes: &dyn Nodes) -> Option<Envelope> {
+    pub(crate) fn take_envelope(&mut self, index: u32, nodes: &dyn Nodes) -> Option<Envelope> {
         let content = self.contents.get_mut(index as usize).and_then(Option::take);
         Some(self.get(index)?.to_envelope(content, nodes))
     }
@@ -133,7 +133,7 @@ impl Flights {
 
     /// Formats the message at this index, and caches the result until the message arrives. Most messages are part of a
     /// broadcast, so the previous message's formatted text is reused if the two messages have the same content.
-    pub fn cache_content(&mut self, index: u32, nodes: &dyn Nodes) {
+    pub(crate) fn cache_content(&mut self, index: u32, nodes: &dyn Nodes) {
         let content = match self.cached_content(self.last_formatted) {
             Some(last) if nodes.has_same_content(self.last_formatted, index) => last.clone(),
             Some(_) | None => nodes.format_message(index, &mut self.format_buffer),
@@ -150,7 +150,7 @@ impl Flights {
     }
 
     /// Returns the number of entries in the slab, occupied or free.
-    pub fn slab_len(&self) -> u32 {
+    pub(crate) fn slab_len(&self) -> u32 {
         self.entries.len() as u32
     }
 

@@ -236,7 +236,7 @@ impl Core {
 
     /// Crashes a node at its own request, and attributes the crash to an existing fault.
     #[cold]
-    pub fn crash_as_side_effect(&mut self, nodes: &mut dyn Nodes, slot: usize) {
+    pub(crate) fn crash_as_side_effect(&mut self, nodes: &mut dyn Nodes, slot: usize) {
         let cause = self.ledger.cause_of_side_effect(self.last_step_position());
         self.crash(nodes, slot, Some(cause));
         self.slots[slot].has_crashed_itself = true;
@@ -432,7 +432,7 @@ impl Core {
         }
     }
 
-    pub fn reschedule(&mut self, index: u32, time: Time, fault: Option<FaultId>) {
+    pub(crate) fn reschedule(&mut self, index: u32, time: Time, fault: Option<FaultId>) {
         let time = time.max(self.now);
         let seq = self.queue.push(time, EventKind::Deliver(index));
         let flight = self.flights.get_mut(index).expect("the input was validated");
@@ -472,7 +472,7 @@ impl Core {
     }
 
     /// Ends a fault, unless it was injected into a group of replicas and still affects another member of the group.
-    pub fn end_fault(&mut self, fault: Option<FaultId>) {
+    pub(crate) fn end_fault(&mut self, fault: Option<FaultId>) {
         if let Some(fault) = fault
             && !self.remains_in_group(fault)
         {

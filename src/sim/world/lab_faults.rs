@@ -28,7 +28,13 @@ pub struct LabFault {
 
 impl Core {
     /// Adds the parsed fault to a node. The new fault replaces any earlier fault with the same text.
-    pub fn add_lab_fault(&mut self, nodes: &dyn Nodes, slot: usize, fault: FaultId, text: &str) {
+    pub(crate) fn add_lab_fault(
+        &mut self,
+        nodes: &dyn Nodes,
+        slot: usize,
+        fault: FaultId,
+        text: &str,
+    ) {
         let lab_faults = &mut self.slots[slot].lab_faults;
         let same = lab_faults.iter().position(|lab_fault| *lab_fault.text == *text);
         let replaced = same.or((lab_faults.len() == LAB_FAULTS_MAX).then_some(0));
@@ -45,7 +51,7 @@ impl Core {
     }
 
     /// Ends the node's fault that has the same keyword as `text`, if there is one.
-    pub fn end_lab_fault_of_same_kind(&mut self, slot: usize, text: &str) {
+    pub(crate) fn end_lab_fault_of_same_kind(&mut self, slot: usize, text: &str) {
         let lab_faults = &mut self.slots[slot].lab_faults;
         let keyword = text.split(' ').next();
         let same = lab_faults.iter().position(|it| it.text.split(' ').next() == keyword);
@@ -54,7 +60,7 @@ impl Core {
     }
 
     /// Keeps a crash present for as long as the restarted node reports an active fault.
-    pub fn prolong_crash(&mut self, slot: usize, fault: FaultId) {
+    pub(crate) fn prolong_crash(&mut self, slot: usize, fault: FaultId) {
         let crash = LabFault {
             fault,
             text: "crash".into(),
@@ -66,20 +72,20 @@ impl Core {
     }
 
     /// Ends the faults that a crash removes.
-    pub fn end_volatile_faults(&mut self, slot: usize) {
+    pub(crate) fn end_volatile_faults(&mut self, slot: usize) {
         let stored = self.slots[slot].lab_faults.extract_if(.., |it| it.is_stored).collect();
         self.end_lab_faults(slot);
         self.slots[slot].lab_faults = stored;
     }
 
-    pub fn end_lab_faults(&mut self, slot: usize) {
+    pub(crate) fn end_lab_faults(&mut self, slot: usize) {
         for lab_fault in std::mem::take(&mut self.slots[slot].lab_faults) {
             self.end_fault(Some(lab_fault.fault));
         }
     }
 
     /// Returns whether a fault that was injected into a group of replicas still affects one of them.
-    pub fn remains_in_group(&self, fault: FaultId) -> bool {
+    pub(crate) fn remains_in_group(&self, fault: FaultId) -> bool {
         self.slots.iter().filter(|slot| slot.id.is_named()).any(|slot| {
             [slot.down_fault, slot.slow_fault, slot.slow_disk_fault, slot.skew_fault]
                 .contains(&Some(fault))
@@ -88,24 +94,24 @@ impl Core {
     }
 
     /// Returns those of a node's faults that have had an effect, oldest first.
-    pub fn active_lab_faults(&self, slot: usize) -> impl Iterator<Item = FaultId> {
+    pub(crate) fn active_lab_faults(&self, slot: usize) -> impl Iterator<Item = FaultId> {
         let faults = self.slots[slot].lab_faults.iter().map(|lab_fault| lab_fault.fault);
         faults.filter(|fault| self.ledger.is_activated(*fault))
     }
 
     /// Returns the newest of a node's faults that have had an effect.
-    pub fn newest_active_lab_fault(&self, slot: usize) -> Option<FaultId> {
+    pub(crate) fn newest_active_lab_fault(&self, slot: usize) -> Option<FaultId> {
         self.active_lab_faults(slot).last()
     }
 
     /// Returns the node's newest dormant fault whose trigger condition has occurred.
-    pub fn newest_triggered_fault(&self, slot: usize) -> Option<FaultId> {
+    pub(crate) fn newest_triggered_fault(&self, slot: usize) -> Option<FaultId> {
         let mut faults = self.slots[slot].dormant_faults.iter().map(|(_, fault)| *fault);
         faults.rfind(|fault| self.ledger.is_activated(*fault))
     }
 
     /// Activates each of the node's faults whose text starts with `prefix`. An empty `prefix` matches every fault.
-    pub fn activate_lab_faults(&mut self, slot: usize, prefix: &str) {
+    pub(crate) fn activate_lab_faults(&mut self, slot: usize, prefix: &str) {
         let moment = self.last_step_position();
         for index in 0..self.slots[slot].lab_faults.len() {
             let LabFault { fault, ref text, delay, .. } = self.slots[slot].lab_faults[index];
@@ -121,7 +127,7 @@ impl Core {
     /// Records the faults that affect everything that a node does as obstacles of the current request. `triggered` is
     /// the dormant fault that is in effect, if any.
     #[inline(always)]
-    pub fn obstruct_by_lab_faults(&mut self, slot: usize, triggered: Option<FaultId>) {
+    pub(crate) fn obstruct_by_lab_faults(&mut self, slot: usize, triggered: Option<FaultId>) {
         if let Some(fault) = triggered {
             self.obstruct(fault, FOREVER);
         }
@@ -135,7 +141,7 @@ impl Core {
 
     /// Records that a node's self-check has detected the fault injected in step `injected_in`. If `injected_in`
     /// is `None`, the self-check has detected all of the node's active faults.
-    pub fn record_self_detection(
+    pub(crate) fn record_self_detection(
         &mut self,
         slot: usize,
         injected_in: Option<StepIndex>,
@@ -162,7 +168,12 @@ impl Core {
     }
 
     /// Activates or cures the dormant fault that was injected in step `injected_in`.
-    pub fn update_dormant_fault(&mut self, slot: usize, injected_in: StepIndex, cured: bool) {
+    pub(crate) fn update_dormant_fault(
+        &mut self,
+        slot: usize,
+        injected_in: StepIndex,
+        cured: bool,
+    ) {
         let dormant = &mut self.slots[slot].dormant_faults;
         let Some(index) = dormant.iter().position(|(step, _)| *step == injected_in) else { return };
 

@@ -20,7 +20,7 @@ impl Core {
     /// Returns the departure time of the messages that a node sends in this step. A slow node is busy until then.
     /// `saved` is true if the node wrote to its disk.
     #[inline(always)]
-    pub fn schedule_departure(&mut self, slot: usize, saved: bool) -> Time {
+    pub(crate) fn schedule_departure(&mut self, slot: usize, saved: bool) -> Time {
         let mut busy = self.slots[slot].processing_delay;
         if busy > Span::ZERO {
             self.activate_slowdown_fault(self.slots[slot].slow_fault, busy);
@@ -107,7 +107,13 @@ impl Core {
     }
 
     /// Records that a fault changes a message's arrival time.
-    pub fn record_delay(&mut self, link: usize, fault: FaultId, msg: MsgId, arrives_at: Time) {
+    pub(crate) fn record_delay(
+        &mut self,
+        link: usize,
+        fault: FaultId,
+        msg: MsgId,
+        arrives_at: Time,
+    ) {
         self.links[link].last_disturbance = Some((fault, arrives_at));
         self.ledger.record_activation(fault, self.last_step_position(), &|| {
             tr!("{msg} will arrive at another time")
@@ -115,7 +121,7 @@ impl Core {
     }
 
     /// Returns a duplicate of a message in flight, for the `duplicate` input.
-    pub fn duplicate_flight(&mut self, index: u32, fault: Option<FaultId>) -> Flight {
+    pub(crate) fn duplicate_flight(&mut self, index: u32, fault: Option<FaultId>) -> Flight {
         let original = self.flights.get(index).expect("the input was validated").clone();
         let Flight { id, from, to, fate, .. } = original;
         let (from_slot, to_slot) = original.slots();
@@ -173,7 +179,7 @@ impl Core {
     }
 
     /// Adds a message that was just launched to the step's record.
-    pub fn record_sent(&mut self, index: u32, nodes: &dyn Nodes) {
+    pub(crate) fn record_sent(&mut self, index: u32, nodes: &dyn Nodes) {
         self.flights.cache_content(index, nodes);
         let Some(flight) = self.flights.get(index) else { return };
 
@@ -209,7 +215,7 @@ impl Core {
 
     /// Returns the index of a link's entry in `link_overrides`, or `Err` with the index at which to insert the entry if
     /// the link has none.
-    pub fn override_index(&self, link: usize) -> Result<usize, usize> {
+    pub(crate) fn override_index(&self, link: usize) -> Result<usize, usize> {
         self.link_overrides.binary_search_by_key(&link, |altered| altered.link)
     }
 }

@@ -58,7 +58,7 @@ impl Core {
     }
 
     /// Switches to the kind of network that the configuration selects.
-    pub fn switch_network(&mut self, nodes: &dyn Nodes) {
+    pub(crate) fn switch_network(&mut self, nodes: &dyn Nodes) {
         let was_manual = std::mem::replace(&mut self.is_manual, nodes.is_network_manual());
         if was_manual == self.is_manual {
             return;
@@ -89,7 +89,7 @@ impl Core {
 
     /// Makes the messages and timers that the last step scheduled wait, or else happen at once.
     #[cold]
-    pub fn intercept_new_events(&mut self, nodes: &dyn Nodes) {
+    pub(crate) fn intercept_new_events(&mut self, nodes: &dyn Nodes) {
         for index in self.last_step.sent.clone() {
             self.intercept_message(nodes, index);
         }

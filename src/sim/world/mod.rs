@@ -51,7 +51,7 @@ pub use flights::{Flight, FlightKey};
 use nodes::ProtocolNodes;
 
 /// Maximum number of messages in flight. Further messages are lost, and reported as an overflow.
-pub const IN_FLIGHT_MAX: usize = 65_536;
+pub(crate) const IN_FLIGHT_MAX: usize = 65_536;
 
 /// The complete state of a simulated distributed system.
 #[derive(Clone)]

@@ -62,7 +62,7 @@ impl Queue {
     }
 
     /// Allocates a sequence number for an event that will be scheduled later.
-    pub fn allocate_seq(&mut self) -> u64 {
+    pub(crate) fn allocate_seq(&mut self) -> u64 {
         let seq = self.next_seq;
         self.next_seq += 1;
         seq
@@ -70,7 +70,7 @@ impl Queue {
 
     /// Schedules an event that already has a sequence number.
     #[inline(always)]
-    pub fn push_with_seq(&mut self, event: Event) {
+    pub(crate) fn push_with_seq(&mut self, event: Event) {
         self.agenda.push(event);
     }
 
@@ -194,7 +194,7 @@ enum EventStatus {
 impl Core {
     /// Drops outdated events from the front of the queue and postpones events whose node is busy, so that the event at
     /// the front is always the next event to happen.
-    pub fn refresh_queue(&mut self) {
+    pub(crate) fn refresh_queue(&mut self) {
         while let Some(event) = self.queue.peek() {
             match self.event_status(event.seq, event.kind) {
                 EventStatus::Outdated => drop(self.queue.pop()),
@@ -272,7 +272,7 @@ impl Core {
     }
 
     /// Brings a message's [`Flight::arrives_at`] up to date.
-    pub fn update_arrival(&mut self, index: u32) {
+    pub(crate) fn update_arrival(&mut self, index: u32) {
         let arrival = self.flights.get(index).map(|flight| self.arrival_time(flight));
         if let (Some(flight), Some(arrival)) = (self.flights.get_mut(index), arrival) {
             flight.arrives_at = arrival;

@@ -11,7 +11,7 @@ use super::nodes::Nodes;
 
 impl Core {
     /// Returns a scene with nodes, messages, links and faults, but without panels.
-    pub fn scene_without_panels(
+    pub(crate) fn scene_without_panels(
         &self,
         nodes: &dyn Nodes,
         violations: &[Violation],
@@ -46,7 +46,7 @@ impl Core {
     }
 
     /// Returns whether each node that sends the users' requests is down or paused.
-    pub fn stopped_clients(&self, nodes: &dyn Nodes) -> Vec<bool> {
+    pub(crate) fn stopped_clients(&self, nodes: &dyn Nodes) -> Vec<bool> {
         let clients =
             self.slots.iter().enumerate().filter(|(index, slot)| match slot.id.letter() {
                 _ if slot.id.is_named() => false,

@@ -17,7 +17,7 @@ pub fn is_client(nodes: &dyn Nodes, slot: usize) -> bool {
 
 impl Core {
     /// Applies the reports of the node in `slot` to the ledger.
-    pub fn apply_reports(&mut self, nodes: &dyn Nodes, slot: usize, reports: &Reports) {
+    pub(crate) fn apply_reports(&mut self, nodes: &dyn Nodes, slot: usize, reports: &Reports) {
         for prefix in &reports.activations {
             self.activate_lab_faults(slot, prefix);
         }
@@ -76,7 +76,7 @@ impl Core {
 
     /// Records that a node starts or stops suspecting another. `is_explained` is true if the suspicion follows a
     /// [timeout](Core::record_timeout) that has already detected a fault.
-    pub fn update_suspicion(
+    pub(crate) fn update_suspicion(
         &mut self,
         nodes: &dyn Nodes,
         slot: usize,
@@ -144,7 +144,7 @@ impl Core {
 
     /// Records a tentative suspicion, which counts as a detection if the suspect really cannot answer, or has just
     /// passed the error of a defective node on to a client.
-    pub fn record_tentative_suspicion(
+    pub(crate) fn record_tentative_suspicion(
         &mut self,
         nodes: &dyn Nodes,
         slot: usize,
@@ -260,7 +260,7 @@ impl Core {
     }
 
     /// Returns whether `suspect` cannot answer `by`, in which case `by` is right to suspect it.
-    pub fn cannot_answer(&self, nodes: &dyn Nodes, suspect: usize, by: usize) -> bool {
+    pub(crate) fn cannot_answer(&self, nodes: &dyn Nodes, suspect: usize, by: usize) -> bool {
         let target = &self.slots[suspect];
         let inbound = &self.links[self.link_index(suspect, by)];
         let outbound = &self.links[self.link_index(by, suspect)];
@@ -338,7 +338,7 @@ impl Core {
     }
 
     /// Makes the "why?" trace lead from the current step to a fault.
-    pub fn blame_step_on_fault(&mut self, fault: FaultId) {
+    pub(crate) fn blame_step_on_fault(&mut self, fault: FaultId) {
         if self.record.is_none() {
             return;
         }

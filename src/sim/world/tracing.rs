@@ -17,7 +17,7 @@ use super::nodes::Nodes;
 use super::suspicion::is_client;
 
 /// The origin of work that belongs to no request.
-pub const NO_ORIGIN: Time = Time::ZERO;
+pub(crate) const NO_ORIGIN: Time = Time::ZERO;
 
 impl Core {
     /// Returns how the fault that `input` injects acts. `slot` is the node that the input targets, if any.
@@ -62,7 +62,7 @@ impl Core {
     }
 
     /// Like [`obstruct`](Core::obstruct), and makes the "why?" trace of an obstructed request lead to the fault.
-    pub fn obstruct_and_blame(&mut self, fault: FaultId, delay: Span) {
+    pub(crate) fn obstruct_and_blame(&mut self, fault: FaultId, delay: Span) {
         let before = self.obstructions.len();
         self.obstruct(fault, delay);
         if self.obstructions.len() > before {

@@ -99,7 +99,11 @@ impl Assertion {
     }
 
     /// Like [`check`](Assertion::check), for a picture alone.
-    pub fn check_picture(&self, drawn: &Drawn, vocabulary: &Vocabulary) -> Result<(), String> {
+    pub(crate) fn check_picture(
+        &self,
+        drawn: &Drawn,
+        vocabulary: &Vocabulary,
+    ) -> Result<(), String> {
         let elements =
             self.place.elements(drawn).map_err(|why| format!("`{}`: {why}", self.line))?;
         let contents = || match self.place {

@@ -37,7 +37,7 @@ impl Kind {
     }
 
     /// Returns every adjective that an element of this kind can have.
-    pub fn adjectives(self) -> Vec<&'static str> {
+    pub(crate) fn adjectives(self) -> Vec<&'static str> {
         match self {
             Kind::Text => [COLOURS, &["bold"]].concat(),
             Kind::Box => [COLOURS, &["solid", "pale", "hollow", "dashed", "hatched"]].concat(),

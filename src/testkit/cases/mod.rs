@@ -58,7 +58,7 @@ pub fn cases_have_their_expected_results(_: &Suite) {
 }
 
 /// Checks one case. With `FAULTLINE_UPDATE`, rewrites its sections if they differ.
-pub fn check_file(file: &Path, vocabulary: &Vocabulary) -> Result<(), String> {
+pub(crate) fn check_file(file: &Path, vocabulary: &Vocabulary) -> Result<(), String> {
     let expected = recording::read(file)?;
     let actual = with_actual_results(&expected, vocabulary)?;
     recording::compare(file, &expected, &actual)

@@ -57,7 +57,7 @@ impl PlayedCase {
         }
     }
 
-    pub fn has_violation(&self) -> bool {
+    pub(crate) fn has_violation(&self) -> bool {
         !self.outcome.violations.is_empty()
     }
 

@@ -102,7 +102,7 @@ impl FaultRun {
 }
 
 /// Returns the runs of the lab's lessons and challenges: each up to its answer, or with its solution applied.
-pub fn exercise_scripts(lab: &'static Lab) -> Vec<Script> {
+pub(crate) fn exercise_scripts(lab: &'static Lab) -> Vec<Script> {
     let mut scripts: Vec<Script> = Vec::new();
     for exercise in lab.lessons.iter().chain(lab.challenges) {
         let lesson = lesson::read(exercise.text, &[lab]);

@@ -6,7 +6,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use faultline::labs::ALL;
 use faultline_course::course::{Place, Progress, tasks};
-use faultline_course::lesson::submission::{self, LessonRef};
+use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{self, text_of};
 use faultline_play::share::embed::messages::{HostRequest, Request, RequestError};
 use proptest::prelude::*;

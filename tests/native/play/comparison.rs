@@ -12,18 +12,18 @@ fn raft_session() -> Session {
     session
 }
 
-fn comparison_of_two_seeds() -> Comparison {
+fn comparison_of_two_seeds() -> Runs {
     let script = raft_session().script();
     let mut other = script.setup.clone();
     other.seed = 2;
     let request = Request::of_setups(&script, &[script.setup.clone(), other]);
-    let mut runs = Comparison::new(request.kind, &request.parts).unwrap();
+    let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(10_000) {}
     runs
 }
 
 /// Asserts the behaviour of the controls, which must be the same for one run and for several.
-fn assert_controls_work(mut runs: Comparison) {
+fn assert_controls_work(mut runs: Runs) {
     runs.go(Move::Step, None);
     let begin = (runs.sides()[0].session().position(), runs.clock());
     let crash = Input::Crash(NodeId::new('n', 1));
@@ -47,7 +47,7 @@ fn assert_controls_work(mut runs: Comparison) {
         assert_eq!(runs.clock(), *change, "stepping forward and back visits the same changes");
     }
 
-    let made = |runs: &Comparison, input: &Input| {
+    let made = |runs: &Runs, input: &Input| {
         runs.sides().iter().all(|side| side.session().inputs().any(|made| made.input == *input))
     };
     runs.go_to(Time(u64::MAX));
@@ -61,13 +61,13 @@ fn assert_controls_work(mut runs: Comparison) {
 
 #[test]
 fn playback_controls_work_for_single_and_compared_runs() {
-    assert_controls_work(Comparison::of_one(raft_session()));
+    assert_controls_work(Runs::of_one(raft_session()));
     assert_controls_work(comparison_of_two_seeds());
 }
 
 #[test]
 fn action_after_rewinding_forks_a_single_run() {
-    let mut runs = Comparison::of_one(raft_session());
+    let mut runs = Runs::of_one(raft_session());
     runs.go(Move::Back, None);
     let acted = runs.act(0, &[Input::Crash(NodeId::new('n', 1))]);
     assert!(acted.changed_past);

@@ -84,17 +84,17 @@ impl CriteriaTracker {
     }
 
     /// Records the time at which the question is asked.
-    pub fn set_asked_at(&mut self, now: Time) {
+    pub(crate) fn set_asked_at(&mut self, now: Time) {
         self.asked_at = now;
     }
 
     /// Starts counting goals as reached. Called once the learner has acted.
-    pub fn start_counting(&mut self) {
+    pub(crate) fn start_counting(&mut self) {
         self.counts_reached_goals = true;
     }
 
     /// Permanently fails every criterion that is not met yet.
-    pub fn fail_unmet_criteria(&mut self) {
+    pub(crate) fn fail_unmet_criteria(&mut self) {
         for status in self.statuses.iter_mut().filter(|status| status.reached_at.is_none()) {
             status.has_failed = true;
             status.holds = false;
@@ -128,7 +128,7 @@ impl CriteriaTracker {
     }
 
     /// Returns whether the criterion with this index is satisfied at `now`.
-    pub fn is_satisfied(&self, index: usize, now: Time) -> bool {
+    pub(crate) fn is_satisfied(&self, index: usize, now: Time) -> bool {
         let status = &self.statuses[index];
         match &status.criterion {
             // Count the duration only from the last action onwards, because that action's effects may still make the

@@ -93,19 +93,19 @@ impl DesignAudits {
     }
 
     /// Returns the search that the current check is waiting for.
-    pub fn current_search(&self) -> Option<&dyn DesignSearch> {
+    pub(crate) fn current_search(&self) -> Option<&dyn DesignSearch> {
         self.pending.front()?.1.as_ref().ok()?.search()
     }
 
     /// Passes the result of a run to the search that the current check is waiting for.
-    pub fn accept_trial(&mut self, result: &[u64]) {
+    pub(crate) fn accept_trial(&mut self, result: &[u64]) {
         if let Some((_, Ok(audit))) = self.pending.front_mut() {
             audit.accept_run_result(result);
         }
     }
 
     /// Returns the reason why a goal was missed, or `None` if no goal was missed.
-    pub fn failure_reason(&self) -> Option<&str> {
+    pub(crate) fn failure_reason(&self) -> Option<&str> {
         self.results.last()?.1.as_ref().err().map(DesignError::message)
     }
 }

@@ -49,7 +49,7 @@ pub struct AnswerOption {
 }
 
 /// Plays a card's run up to the answer and evaluates the choices. Fails if a trigger never fires.
-pub fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String> {
+pub(crate) fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String> {
     let asked = script_end(&card.script)?;
     // A run that is not recorded reaches its step limit several times sooner.
     script_end(&question.until)?;
@@ -236,7 +236,7 @@ pub struct Attempt {
 }
 
 /// Returns the longest time for which any of a task's goals must hold.
-pub fn longest_hold_time(task: &Task) -> Span {
+pub(crate) fn longest_hold_time(task: &Task) -> Span {
     let spans = task.goals.iter().map(|goal| match goal.criterion {
         Criterion::Holds(_, span) => span,
         Criterion::Fired(..)
@@ -252,7 +252,7 @@ pub fn longest_hold_time(task: &Task) -> Span {
 }
 
 /// Returns the latest simulated time that any of a task's goals refers to.
-pub fn latest_goal_deadline(task: &Task) -> Option<Time> {
+pub(crate) fn latest_goal_deadline(task: &Task) -> Option<Time> {
     task.goals.iter().filter_map(|goal| goal.criterion.deadline()).max()
 }
 
@@ -350,7 +350,7 @@ impl Attempt {
     }
 
     /// Lists the runs of the design check that can be handed to workers.
-    pub fn upcoming_trials(&self) -> impl Iterator<Item = DesignTrial> {
+    pub(crate) fn upcoming_trials(&self) -> impl Iterator<Item = DesignTrial> {
         let search = self.audits.current_search();
         search
             .into_iter()
@@ -358,12 +358,12 @@ impl Attempt {
     }
 
     /// Accepts the result of the first upcoming trial.
-    pub fn accept_trial(&mut self, result: &[u64]) {
+    pub(crate) fn accept_trial(&mut self, result: &[u64]) {
         self.audits.accept_trial(result);
     }
 
     /// Checks the design for one slice. Returns true while work remains.
-    pub fn advance_audits(&mut self) -> bool {
+    pub(crate) fn advance_audits(&mut self) -> bool {
         self.audits.advance();
         for (goal, result) in &self.audits.results {
             self.tracker.record_result(*goal, result.is_ok());
@@ -377,7 +377,7 @@ impl Attempt {
     /// Returns the time limit. The recorded work must end at that time, so that a replay gets the same result. A replay
     /// does not call this method, because submissions from version 0.1 were graded without it and must keep their
     /// marks.
-    pub fn judge_at_limit(&mut self, session: &Session) -> Option<Time> {
+    pub(crate) fn judge_at_limit(&mut self, session: &Session) -> Option<Time> {
         let limit = self.time_limit().filter(|limit| *limit < session.end().1)?;
         let last = session.inputs().filter(|recorded| !recorded.is_scripted()).last()?.time;
         (last <= limit && self.is_within_limits(session, limit)).then(|| {
@@ -396,12 +396,12 @@ impl Attempt {
     }
 
     /// Returns, for each goal, whether it has been reached.
-    pub fn reached_goals(&self) -> Vec<bool> {
+    pub(crate) fn reached_goals(&self) -> Vec<bool> {
         self.tracker.statuses().iter().map(|status| status.reached_at.is_some()).collect()
     }
 
     /// Returns the missed goal to report.
-    pub fn first_missed(&self) -> Option<(&crate::lesson::Goal, &CriterionStatus)> {
+    pub(crate) fn first_missed(&self) -> Option<(&crate::lesson::Goal, &CriterionStatus)> {
         let goals = self.task.goals.iter().zip(self.tracker.statuses());
         let open = goals.filter(|(_, status)| status.reached_at.is_none());
         // Prefer a goal that failed through an invariant violation, such as a program error, because the violation
@@ -491,7 +491,7 @@ impl Attempt {
     }
 
     /// Whether a goal can no longer be reached in this run.
-    pub fn has_failed_goal(&self) -> bool {
+    pub(crate) fn has_failed_goal(&self) -> bool {
         self.tracker.statuses().iter().any(|status| status.has_failed)
     }
 
@@ -500,12 +500,12 @@ impl Attempt {
         if self.task.assignment.is_some() { Some(0) } else { self.learner_steps(session).next() }
     }
 
-    pub fn has_reached_all_goals(&self) -> bool {
+    pub(crate) fn has_reached_all_goals(&self) -> bool {
         self.tracker.statuses().iter().all(|status| status.reached_at.is_some())
     }
 
     /// Returns the number of actions over the limit, and whether the time limit has passed.
-    pub fn exceeded_limits(&self, session: &Session) -> (u64, bool) {
+    pub(crate) fn exceeded_limits(&self, session: &Session) -> (u64, bool) {
         let acts = self.learner_steps(session).count() as u64;
         let time = session.clock().since(self.initial_run.now());
         let over = self.task.time.is_some_and(|limit| time > limit);
@@ -526,7 +526,7 @@ impl Attempt {
 }
 
 /// Returns a session played up to the point where the card is shown. The session does not play beyond that point.
-pub fn open_session(card: &Card, filter: Option<ActionFilter>) -> Result<Session, String> {
+pub(crate) fn open_session(card: &Card, filter: Option<ActionFilter>) -> Result<Session, String> {
     let mut session = Session::play_script(&card.script).map_err(|why| why.message)?;
     session.end_at_stop();
     if let Some(filter) = filter {
@@ -543,7 +543,10 @@ pub fn open_session(card: &Card, filter: Option<ActionFilter>) -> Result<Session
 }
 
 /// Performs the actions in order. If an action is rejected, returns its line number and the reason.
-pub fn perform_all(actions: &[SolutionStep], session: &mut Session) -> Result<(), (usize, String)> {
+pub(crate) fn perform_all(
+    actions: &[SolutionStep],
+    session: &mut Session,
+) -> Result<(), (usize, String)> {
     for action in actions {
         if action.after > Span::ZERO {
             session.play_for(action.after, u64::MAX);

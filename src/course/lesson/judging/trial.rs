@@ -126,7 +126,7 @@ impl TaskTrial {
 }
 
 /// Returns whether these actions reach a task's goals with each of the task's seeds.
-pub fn reaches_goals(
+pub(crate) fn reaches_goals(
     card: &Card,
     task: &Task,
     actions: &[SolutionStep],
@@ -199,13 +199,13 @@ impl SeedTest {
     }
 
     /// Lists the offsets of the seeds that can be handed to workers.
-    pub fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
+    pub(crate) fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
         (self.passed_seeds + 1..=self.total_seeds)
             .filter(|_| !self.is_replaying_failed_seed && !self.has_failed())
     }
 
     /// Accepts the result of the first upcoming seed.
-    pub fn accept_seed_result(&mut self, has_passed: bool) {
+    pub(crate) fn accept_seed_result(&mut self, has_passed: bool) {
         self.current_trial = None;
         self.is_replaying_failed_seed = !has_passed;
         self.passed_seeds += u64::from(has_passed);

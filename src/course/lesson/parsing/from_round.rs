@@ -32,7 +32,7 @@ impl Lesson {
     }
 
     /// Returns the checksum of a round's facts and answers.
-    pub fn round_checksum(&self) -> String {
+    pub(crate) fn round_checksum(&self) -> String {
         let mut digest = Digest::default();
         for card in &self.cards {
             card.texts.iter().for_each(|it| digest.write(it.as_bytes()));

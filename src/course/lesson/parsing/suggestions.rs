@@ -6,7 +6,7 @@ use faultline_play::script::suggest;
 use super::read::{LESSON_KEYWORDS, TIMED_KEYWORDS};
 
 /// Returns the lesson keyword that `typed` most likely means, if any is close enough.
-pub fn nearest_keyword(typed: &str) -> Option<&'static str> {
+pub(crate) fn nearest_keyword(typed: &str) -> Option<&'static str> {
     let typed = typed.to_lowercase();
     // Also match a three-letter keyword without its middle letter, such as `sy` for `say`.
     let is_short = |word: &&str| {
@@ -21,7 +21,7 @@ pub fn nearest_keyword(typed: &str) -> Option<&'static str> {
 
 /// Returns the best error for a line that is neither a lesson line nor a script line. `error` is the script parser's
 /// error.
-pub fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
+pub(crate) fn improve_line_error(words: &[Word<'_>], error: ParseError) -> ParseError {
     let first = words[0];
     if let Some(near) = nearest_keyword(first.text) {
         return unknown_line_error(first, &format!("; did you mean `{near}`?"));

@@ -23,7 +23,7 @@ use crate::lesson::judging::reason::timed_event;
 use crate::lesson::{Assignment, Card, Criterion, MissedGoal, Task};
 
 /// How long a run lasts if the task has no time limit and none of its goals has a later deadline.
-pub const DEFAULT_DURATION: Span = Span::from_secs(60);
+pub(crate) const DEFAULT_DURATION: Span = Span::from_secs(60);
 /// Maximum number of events, script lines or adversary actions that one call of [`CheckRun::advance`] processes.
 const TURNS_PER_SLICE: usize = 100;
 /// Mean time between two actions of the adversary.

@@ -81,7 +81,7 @@ pub struct RandomFaults {
 impl RandomFaults {
     /// Replaces a task's script, after its first `kept` lines, with a schedule that starts at `begin`, and adapts its
     /// goals. The schedule's length grows with `offset`, so that most mistakes show in a short run.
-    pub fn replace_script(
+    pub(crate) fn replace_script(
         task: &mut Task,
         variations: &[Variation],
         (kept, begin): (usize, Time),
@@ -184,12 +184,12 @@ impl RandomFaults {
         }
     }
 
-    pub fn next_time(&self) -> Option<Time> {
+    pub(crate) fn next_time(&self) -> Option<Time> {
         self.inputs.front().map(|(time, _)| *time)
     }
 
     /// Returns the input that is due now. `is_idle` says that no event is left at this instant.
-    pub fn take_due(&mut self, run: &dyn Run, is_idle: bool) -> Option<Input> {
+    pub(crate) fn take_due(&mut self, run: &dyn Run, is_idle: bool) -> Option<Input> {
         let now = run.now();
         if is_idle {
             return self.inputs.pop_front_if(|(time, _)| *time <= now).map(|(_, input)| input);

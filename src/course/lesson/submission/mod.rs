@@ -44,7 +44,8 @@ use crate::outage::incident::wording::{QUESTION, RELEASED_QUESTION};
 use crate::practice::{Request, Round};
 
 pub use names::is_seed_of_spelling;
-pub use names::{SEEDS_TRIED, for_name, name_seed_error, name_seed_error_with};
+pub(crate) use names::name_seed_error_with;
+pub use names::{SEEDS_TRIED, for_name, name_seed_error};
 pub use program::submit_program;
 pub use replay::{Answer, Fraction, Key, Replay, Score};
 pub(crate) use stored::restore;

@@ -119,7 +119,7 @@ pub fn name_seed_error(lesson: &Lesson) -> Option<ScriptError> {
 }
 
 /// Returns the first error that the lesson has with this seed, if any.
-pub fn name_seed_error_with(lesson: &Lesson, seed: u64) -> Option<ScriptError> {
+pub(crate) fn name_seed_error_with(lesson: &Lesson, seed: u64) -> Option<ScriptError> {
     let other = lesson.clone().with_seed(seed);
     let broken = check_parsed_lesson(&other).into_iter().next();
     let ScriptError { line, column, message } =

@@ -34,7 +34,7 @@ impl ChoiceText {
     }
 
     /// Reads `Right: Two of them.`
-    pub fn after_answer(text: &str) -> ChoiceText {
+    pub(crate) fn after_answer(text: &str) -> ChoiceText {
         let (verdict, words) = text.split_once(':').unwrap_or_default();
         let is_right = match verdict.trim() {
             "Right" => Some(true),

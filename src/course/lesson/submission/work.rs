@@ -109,13 +109,13 @@ pub(super) enum Standing<'a> {
 }
 
 impl<'a> Standing<'a> {
-    pub fn of_attempt(was_reached: bool, was_shown: bool, program: Option<&'a str>) -> Self {
+    pub(crate) fn of_attempt(was_reached: bool, was_shown: bool, program: Option<&'a str>) -> Self {
         if was_reached { Standing::Success { was_shown, program } } else { Standing::Unfinished }
     }
 
     /// Returns whether this work counts instead of later work. A first answer does. A success gives way only to a
     /// success without the solution's help, and only if it had that help or the later one has another program.
-    pub fn stands_against(self, later: Standing) -> bool {
+    pub(crate) fn stands_against(self, later: Standing) -> bool {
         match (self, later) {
             (Standing::Unfinished, _) => false,
             (

@@ -77,7 +77,7 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
 
 /// Plays a parsed lesson, and returns an error for each answer, goal or solution that is contradicted by the lesson's
 /// runs.
-pub fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
+pub(crate) fn check_parsed_lesson(lesson: &Lesson) -> Vec<ScriptError> {
     if let Some(outage) = &lesson.outage {
         return outage::check_graded(outage, lesson.par(), 0);
     }

@@ -191,7 +191,7 @@ impl Cause {
     }
 
     /// Lets an earlier change give the busiest caller of `victim` many quick retries, which can keep it overloaded.
-    pub fn add_eager_retries(&mut self, victim: &MapPart, map: &SystemMap, rng: &mut Rng) {
+    pub(crate) fn add_eager_retries(&mut self, victim: &MapPart, map: &SystemMap, rng: &mut Rng) {
         let callers = map
             .callers(victim.id)
             .filter(|it| BadSetting.fits(it) && self.cure != Some(RestoreSettings(it.id)));

@@ -78,7 +78,7 @@ impl Story {
     }
 
     /// Returns the reply to a player who wrongly blames a part with this story.
-    pub fn rebuttal(self, part: NodeId) -> Option<String> {
+    pub(crate) fn rebuttal(self, part: NodeId) -> Option<String> {
         let template = match self {
             BadRelease => wording::NO_RELEASE,
             SickHost => wording::NO_SICK_HOST,

@@ -52,7 +52,7 @@ impl Draft {
     }
 
     /// Returns the outage that the trials play.
-    pub fn trial_outage(&self) -> Result<Outage, String> {
+    pub(crate) fn trial_outage(&self) -> Result<Outage, String> {
         let text = self.write(vec![TRIAL_ENDING.into()]);
         Ok(read(&text, &[self.design.lab()]).map_err(|error| error.message)?.outage.unmonitored())
     }

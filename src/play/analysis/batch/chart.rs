@@ -93,7 +93,7 @@ impl Axis {
         Some(Axis { min: least, max: most, logarithmic })
     }
 
-    pub fn to_coordinate(self, value: u64) -> u32 {
+    pub(crate) fn to_coordinate(self, value: u64) -> u32 {
         let value = value.clamp(self.min, self.max);
         let share = if self.logarithmic {
             let ratio = |value: u64| libm::log(value as f64 / self.min as f64);
@@ -115,7 +115,7 @@ impl Axis {
     }
 
     /// Returns about four to ten round values within the axis's range.
-    pub fn tick_values(self) -> Vec<u64> {
+    pub(crate) fn tick_values(self) -> Vec<u64> {
         if !self.logarithmic {
             let step = smallest_round(|step| (self.max - self.min) / step <= 6);
             return (self.min.div_ceil(step)..=self.max / step).map(|n| n * step).collect();

@@ -239,7 +239,7 @@ impl Runs {
     }
 
     /// Advances to the next event of `node` on the given side. The clock advances by at most [`CHANGE_MAX`].
-    pub fn next_event_of(&mut self, side: usize, node: NodeId) {
+    pub(crate) fn next_event_of(&mut self, side: usize, node: NodeId) {
         self.step_until(|index, session, from| {
             let mut passed = session.marks().range(from..session.position());
             index == side && passed.any(|(_, mark)| mark.node == Some(node))

@@ -77,7 +77,7 @@ impl Sample {
 
 impl OutcomeHistory {
     /// Returns the time up to which the run has been computed.
-    pub fn computed_until(&self) -> Time {
+    pub(crate) fn computed_until(&self) -> Time {
         self.computed_until
     }
 
@@ -137,7 +137,7 @@ impl OutcomeHistory {
     }
 
     /// Returns a copy of the track up to a position and time, for a run that forks there.
-    pub fn fork_at(&self, (position, time): (StepIndex, Time)) -> OutcomeHistory {
+    pub(crate) fn fork_at(&self, (position, time): (StepIndex, Time)) -> OutcomeHistory {
         let kept = self.samples.partition_point(|it| it.time <= time && it.position <= position);
         OutcomeHistory {
             samples: self.samples[..kept].to_vec(),
@@ -146,16 +146,16 @@ impl OutcomeHistory {
         }
     }
 
-    pub fn outcome_at(&self, time: Time) -> Outcome {
+    pub(crate) fn outcome_at(&self, time: Time) -> Outcome {
         self.sample_at(time).outcome
     }
 
-    pub fn tally_at(&self, time: Time) -> Tally {
+    pub(crate) fn tally_at(&self, time: Time) -> Tally {
         self.sample_at(time).tally_at(time)
     }
 
     /// Returns the time and new value of each change of the outcome.
-    pub fn outcome_changes(&self) -> Vec<(Time, Outcome)> {
+    pub(crate) fn outcome_changes(&self) -> Vec<(Time, Outcome)> {
         let mut outcomes: Vec<(Time, Outcome)> = vec![(Time::ZERO, Outcome::default())];
         for sample in &self.samples {
             let (time, outcome) = outcomes[outcomes.len() - 1];

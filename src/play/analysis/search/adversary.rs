@@ -96,7 +96,7 @@ impl Adversary {
     }
 
     /// Returns whether a follow-up action is already planned.
-    pub fn has_follow_up(&self) -> bool {
+    pub(crate) fn has_follow_up(&self) -> bool {
         self.follow_up.is_some()
     }
 
@@ -137,7 +137,7 @@ impl Adversary {
 
     /// Like [`choose_action`](Adversary::choose_action), for a scene that the caller has already built. This method
     /// ignores `spares_clients`.
-    pub fn choose_action_in_scene(&mut self, run: &dyn Run, scene: &Scene) -> Option<Input> {
+    pub(crate) fn choose_action_in_scene(&mut self, run: &dyn Run, scene: &Scene) -> Option<Input> {
         self.draw_action(run, scene).filter(|input| match input {
             Input::Command(_, words) | Input::Fault(_, words) => !words.is_empty(),
             _ => true,

@@ -52,7 +52,7 @@ impl CoverageArchive {
 
     /// Picks a random stored point, and returns it with the actions that lead to it. Points with few visits and few
     /// actions are more likely to be picked.
-    pub fn pick_starting_point(&mut self, rng: &mut Rng) -> Option<(Trace, TracePoint)> {
+    pub(crate) fn pick_starting_point(&mut self, rng: &mut Rng) -> Option<(Trace, TracePoint)> {
         let weight = |entry: &ArchiveEntry| {
             1 + (1 << 32) / entry.visits / (2 + entry.point.action_count as u64).pow(2)
         };

@@ -67,7 +67,7 @@ pub(super) fn random_one_of<T: Copy, const N: usize>(rng: &mut Rng, choices: [T;
 
 impl Tactic {
     /// Chooses a move for the current state.
-    pub fn choose_move(
+    pub(crate) fn choose_move(
         self,
         monitored: &MonitoredRun,
         scene: &Scene,

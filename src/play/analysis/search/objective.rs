@@ -61,7 +61,7 @@ impl SearchObjective {
     }
 
     /// Returns whether the search may use `input`. This check is not meant for repairs, which are always allowed.
-    pub fn allows_input(&self, input: &Input, lab: &'static Lab) -> bool {
+    pub(crate) fn allows_input(&self, input: &Input, lab: &'static Lab) -> bool {
         if let Input::Wipe(node) = input {
             // Unless the search attacks a promise, a client may be wiped even if disk loss is not allowed, because no
             // protocol relies on a client's disk.

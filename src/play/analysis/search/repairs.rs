@@ -70,14 +70,14 @@ pub(super) fn performs_repair(input: &Input, repair: &Input) -> bool {
 
 impl Trace {
     /// Returns the index of the action that ends the fault at this index.
-    pub fn repair_index(&self, index: usize) -> Option<usize> {
+    pub(crate) fn repair_index(&self, index: usize) -> Option<usize> {
         let repair = repair_for(&self.acts[index].input, &self.setup)?;
         (index + 1..self.acts.len())
             .find(|later| performs_repair(&self.acts[*later].input, &repair))
     }
 
     /// Returns the indexes of the actions that do not end an earlier fault.
-    pub fn non_repair_indexes(&self) -> Vec<usize> {
+    pub(crate) fn non_repair_indexes(&self) -> Vec<usize> {
         let ends: Vec<usize> =
             (0..self.acts.len()).filter_map(|index| self.repair_index(index)).collect();
         (0..self.acts.len()).filter(|index| !ends.contains(index)).collect()

@@ -51,7 +51,7 @@ impl Recording {
         discarded.into_iter().for_each(|key| self.log.discard(key));
     }
 
-    pub fn finish_seconds_before(&mut self, now: Time) {
+    pub(crate) fn finish_seconds_before(&mut self, now: Time) {
         while start_of(self.seconds.len() + 1) <= now {
             let end = start_of(self.seconds.len() + 1);
             let metrics = mem::take(&mut self.meter).finish(end, self.log.open_spans());
@@ -70,7 +70,7 @@ impl Recording {
     }
 
     #[cfg(test)]
-    pub fn kept_traces(&self) -> usize {
+    pub(crate) fn kept_traces(&self) -> usize {
         self.log.traces().count()
     }
 }

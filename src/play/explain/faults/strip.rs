@@ -159,28 +159,6 @@ pub fn concern(scene: &Scene) -> Option<String> {
 /// Maximum number of faults shown at once.
 pub const ROWS_MAX: usize = 3;
 
-/// Returns the indexes of the faults to show, oldest first. If not all faults fit, the selected fault has priority,
-/// then ongoing faults, then the newest faults.
-pub fn strip_faults(faults: &[FaultRecord], chosen: Option<usize>) -> Vec<usize> {
-    let mut shown: Vec<usize> = chosen.filter(|&index| index < faults.len()).into_iter().collect();
-    for over in [false, true] {
-        for index in (0..faults.len()).rev() {
-            let same = is_resolved(&faults[index]) == over;
-            if same && shown.len() < ROWS_MAX && !shown.contains(&index) {
-                shown.push(index);
-            }
-        }
-    }
-
-    (0..faults.len()).filter(|index| shown.contains(index)).collect()
-}
-
-/// Returns whether a fault has ended and has no remaining effects.
-fn is_resolved(fault: &FaultRecord) -> bool {
-    !fault.present
-        && matches!(fault.stage(), FaultStage::Recovered | FaultStage::Masked | FaultStage::Latent)
-}
-
 fn side_exit_cell(fault: &FaultRecord) -> Option<Cell> {
     let reached = fault.history.iter().rev().find(|reached| {
         matches!(reached.stage, FaultStage::Latent | FaultStage::Masked | FaultStage::FalseAlarm)
@@ -242,21 +220,6 @@ mod tests {
 
     fn cell_states(row: &StripRow) -> Vec<CellState> {
         row.cells.iter().map(|cell| cell.state).collect()
-    }
-
-    #[test]
-    fn strip_shows_three_faults_and_prefers_active_faults() {
-        let over = FaultRecord {
-            present: false,
-            ..fault_with_history(&[(FaultStage::Introduced, 1), (FaultStage::Masked, 2)])
-        };
-        let on = fault_with_history(&[(FaultStage::Introduced, 1)]);
-        let faults = [on.clone(), over.clone(), on, over.clone(), over];
-
-        assert_eq!(strip_faults(&faults, None), [0, 2, 4]);
-        assert_eq!(strip_faults(&faults, Some(1)), [0, 1, 2]);
-        assert_eq!(strip_faults(&faults, Some(9)), [0, 2, 4]);
-        assert_eq!(strip_faults(&[], None), [0; 0]);
     }
 
     #[test]

@@ -18,7 +18,7 @@ pub(super) struct Acted {
 
 impl Acted {
     /// Returns the action of the present instant. It is `known`, if that is still the same one.
-    pub fn at_playhead(session: &Session, known: &mut Option<Acted>) -> Option<Acted> {
+    pub(crate) fn at_playhead(session: &Session, known: &mut Option<Acted>) -> Option<Acted> {
         let inputs = last_action(session);
         let last = session.input_at(*inputs.last()?)?;
         if last.time != session.clock() || last.is_scripted() {
@@ -43,7 +43,7 @@ impl Acted {
     }
 
     /// Returns whether a claim has become true through the action.
-    pub fn has_caused(&self, claim: &CheckedHeadline) -> bool {
+    pub(crate) fn has_caused(&self, claim: &CheckedHeadline) -> bool {
         !self.earlier_claims.iter().any(|(id, nodes)| *id == claim.id && *nodes == claim.nodes)
     }
 }

@@ -9,7 +9,7 @@ use faultline_sim::{Condition, Input, Look, Scene, Span, tr};
 use crate::explain::names::labels::input_label;
 
 /// Maximum number of suggested actions.
-pub const SUGGESTIONS_MAX: usize = 3;
+pub(crate) const SUGGESTIONS_MAX: usize = 3;
 
 /// Returns the actions to suggest for this scene, most instructive first.
 pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {

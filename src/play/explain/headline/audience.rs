@@ -14,7 +14,7 @@ pub(crate) struct UserNoun {
 
 impl UserNoun {
     /// Replaces `{audience}`, `{audiences}` and `{Audiences}` in an English template.
-    pub fn put_into(self, template: &str) -> String {
+    pub(crate) fn put_into(self, template: &str) -> String {
         template
             .replace("{audience}", self.singular)
             .replace("{audiences}", self.plural)

@@ -12,7 +12,6 @@ mod general;
 mod leader;
 mod need;
 mod pacer;
-mod phrase;
 
 use std::rc::Rc;
 
@@ -30,7 +29,6 @@ pub use count::CountText;
 pub use leader::leader;
 pub(crate) use need::{WORKS_AGAIN, note_without_requests, state_without_requests, unmet_need};
 pub use pacer::HeadlinePacer;
-pub use phrase::key_phrase;
 
 /// The words and conditions of the headlines that every lab has. It is a `static`, because the cache of parsed files
 /// identifies a text by its address.

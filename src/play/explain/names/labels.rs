@@ -25,7 +25,7 @@ pub fn input_label(lab: &Lab, input: &Input) -> String {
 }
 
 /// Returns the [label](action_label) of an action.
-pub fn label_of(lab: &Lab, action: &ActionWords) -> String {
+pub(crate) fn label_of(lab: &Lab, action: &ActionWords) -> String {
     let node = action.argument(0);
     let rest = action.arguments_from(1);
     let amount = quantity_label(&rest);
@@ -346,7 +346,7 @@ pub fn choice_label(lab: &Lab, param: &Param, word: &str) -> String {
 }
 
 /// Returns the label of a fault as the fault-to-failure chain displays it: "n4 crashed" for `crash n4`.
-pub fn fault_label(lab: &Lab, text: &str) -> String {
+pub(crate) fn fault_label(lab: &Lab, text: &str) -> String {
     let Some(action) = ActionWords::parse(text).filter(|it| !it.arguments.is_empty()) else {
         return note_with_names(lab, text);
     };
@@ -396,7 +396,7 @@ pub fn message_label(message: &Envelope) -> MessageLabel {
 }
 
 /// Returns the label of a kind of message: "Not leader" for `NotLeader`, "Ping req" for `PING-REQ`.
-pub fn message_kind_label(kind: &str) -> MessageLabel {
+pub(crate) fn message_kind_label(kind: &str) -> MessageLabel {
     let words = kind_in_words(kind);
     let topic =
         if matches!(&*words, "heartbeat" | "ping" | "ack") { Topic::Routine } else { Topic::Work };

@@ -62,17 +62,17 @@ impl Decisions {
         }
     }
 
-    pub fn has_sentences(&self) -> bool {
+    pub(crate) fn has_sentences(&self) -> bool {
         !self.lines.is_empty()
     }
 
     /// Returns whether a request of the learner is still on its way, and has sentences.
-    pub fn is_following_request(&self) -> bool {
+    pub(crate) fn is_following_request(&self) -> bool {
         !self.requests.is_empty() && self.lines.iter().any(|it| it.is_routine)
     }
 
     /// Makes the sentences new again.
-    pub fn begin_action(&mut self, time: Time, is_repair: bool) {
+    pub(crate) fn begin_action(&mut self, time: Time, is_repair: bool) {
         self.seen.clear();
         self.firings = Firings::default();
 
@@ -152,12 +152,12 @@ impl Decisions {
     }
 
     /// Forgets the firings before `time`, so that none of them is told as a cause.
-    pub fn forget_before(&mut self, time: Time) {
+    pub(crate) fn forget_before(&mut self, time: Time) {
         self.firings.forget_before(time);
     }
 
     /// Returns the sentences of the new firings and of their causes, in order, and forgets all firings.
-    pub fn take_news(&mut self, session: &Session) -> Vec<News> {
+    pub(crate) fn take_news(&mut self, session: &Session) -> Vec<News> {
         std::mem::take(&mut self.firings).into_news(session)
     }
 }

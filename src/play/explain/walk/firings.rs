@@ -65,12 +65,12 @@ impl Firings {
         self.0.push(firing);
     }
 
-    pub fn forget_before(&mut self, time: Time) {
+    pub(crate) fn forget_before(&mut self, time: Time) {
         self.0.retain(|it| it.time >= time);
     }
 
     /// Returns the sentences, in order.
-    pub fn into_news(self, session: &Session) -> Vec<News> {
+    pub(crate) fn into_news(self, session: &Session) -> Vec<News> {
         let mut subjects: BTreeSet<FiringId> = self.ids(0).filter(|it| self[*it].is_new).collect();
 
         // A group may include firings that were not chosen, and their causes must be told too. This prevents "n2 and n4

@@ -30,7 +30,7 @@ impl OpenRequests {
     }
 
     /// Returns the open requests that a decision has handled, and closes those that it has finished.
-    pub fn handled_by(&mut self, decision: &Decision) -> Vec<Request> {
+    pub(crate) fn handled_by(&mut self, decision: &Decision) -> Vec<Request> {
         let mut requests = Vec::new();
         for handled in &decision.requests {
             requests.extend(self.0.get(&handled.id).cloned());

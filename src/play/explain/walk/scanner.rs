@@ -54,7 +54,7 @@ impl Scanner {
         Scanner::with_captions(session, start, end, true)
     }
 
-    pub fn with_captions(
+    pub(crate) fn with_captions(
         session: &Session,
         start: Time,
         end: Option<Time>,
@@ -110,7 +110,7 @@ impl Scanner {
     }
 
     /// Scans until the moments up to `limit` are final, or until the latest final one is enough.
-    pub fn scan(&mut self, limit: Time, is_enough: impl Fn(&Moment) -> bool) {
+    pub(crate) fn scan(&mut self, limit: Time, is_enough: impl Fn(&Moment) -> bool) {
         while !self.found.last().is_some_and(&is_enough) && !self.is_final(limit) {
             let now = self.clock();
             let tick = Time((now.0 + 1).next_multiple_of(INTERVAL.us()));
@@ -139,7 +139,7 @@ impl Scanner {
     }
 
     /// Returns the moment for a scanned period that has none.
-    pub fn moment_without_news(&self, start: Time, limit: Time) -> Moment {
+    pub(crate) fn moment_without_news(&self, start: Time, limit: Time) -> Moment {
         outcome::without_news(&self.copy, start, limit.min(self.clock()).max(start))
     }
 

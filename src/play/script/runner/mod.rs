@@ -134,7 +134,7 @@ impl ScriptRunner {
 
     /// Returns a runner for the same script, restored to `state`. Pass the previous step as `last` if the messages that
     /// it sent may still match a trigger.
-    pub fn with_restored_state(
+    pub(crate) fn with_restored_state(
         &self,
         state: &RunnerState,
         last: Option<&Step>,
@@ -198,7 +198,7 @@ impl ScriptRunner {
     }
 
     /// Returns the time at which the most recently completed line ran.
-    pub fn previous_line_time(&self) -> Time {
+    pub(crate) fn previous_line_time(&self) -> Time {
         self.state.previous_line_time
     }
 
@@ -227,7 +227,7 @@ impl ScriptRunner {
     }
 
     /// Executes the line that is due. The run's clock must be at the time that [`ScriptRunner::next_due_time`] returned.
-    pub fn execute_due_line(&mut self, run: &dyn Run) -> ScriptEffect {
+    pub(crate) fn execute_due_line(&mut self, run: &dyn Run) -> ScriptEffect {
         self.state.version += 1;
         if let Some(firing) = self.state.pending_firings.pop_front() {
             return self.execute_firing(firing, run);
@@ -256,14 +256,14 @@ impl ScriptRunner {
     }
 
     /// Marks the line with this zero-based index to be skipped the next time that it is due.
-    pub fn skip_line(&mut self, line: usize) {
+    pub(crate) fn skip_line(&mut self, line: usize) {
         self.state.lines_to_skip.push(line);
         self.state.has_skipped_lines = true;
         self.state.version += 1;
     }
 
     /// Returns whether any line has been marked to be skipped.
-    pub fn has_skipped_lines(&self) -> bool {
+    pub(crate) fn has_skipped_lines(&self) -> bool {
         self.state.has_skipped_lines
     }
 
@@ -297,7 +297,7 @@ impl ScriptRunner {
 
     /// Returns a problem if the line with this zero-based index has just run later than written. `step` is the position
     /// at which it ran.
-    pub fn late_problem(&self, line: usize, step: StepIndex) -> Option<Problem> {
+    pub(crate) fn late_problem(&self, line: usize, step: StepIndex) -> Option<Problem> {
         let line = &self.script.lines[line];
         let time = self.state.previous_line_time;
         let is_late = match line.trigger {
@@ -315,7 +315,7 @@ impl ScriptRunner {
     }
 
     /// Returns any problem at the end of the run: a line that was never reached, or a digest mismatch.
-    pub fn final_problem(&self, run: &dyn Run) -> Option<Problem> {
+    pub(crate) fn final_problem(&self, run: &dyn Run) -> Option<Problem> {
         if let Some(line) = self.next_line() {
             let message = tr!("`{line}` was never reached");
             return Some(problem_at_position(ProblemKind::NeverReached, line.number, message, run));

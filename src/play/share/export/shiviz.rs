@@ -26,7 +26,7 @@ pub struct VectorClocks {
 
 impl VectorClocks {
     /// Formats a step as a ShiViz event, or returns an empty string if no node took part in the step.
-    pub fn format_event(&mut self, step: &Step, narrator: &Narrator) -> String {
+    pub(crate) fn format_event(&mut self, step: &Step, narrator: &Narrator) -> String {
         let clock = if is_node_event(&step.cause) {
             step.node.map(|node| self.tick(node, step))
         } else {

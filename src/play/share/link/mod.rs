@@ -41,11 +41,12 @@ use seal::needs_markers;
 
 pub use compact::read as read_actions;
 pub use playhead::Playhead;
-pub use seal::{Arrival, seal, unseal};
+pub(crate) use seal::unseal;
+pub use seal::{Arrival, seal};
 pub use url::{other_version, pairs, percent_decode, place};
 
 /// Maximum length, in bytes, up to which a link's encoded actions are left uncompressed.
-pub const READABLE_MAX: usize = 240;
+pub(crate) const READABLE_MAX: usize = 240;
 
 /// Maximum practical length of a link. Some programs reject longer URLs, so offer a file instead.
 pub const HASH_MAX: usize = 2_000;

@@ -42,7 +42,7 @@ pub enum Arrival {
 const SHORT_QUERY_MAX: usize = 50;
 
 /// Returns whether a query needs the `sum` and `end` markers.
-pub fn needs_markers(query: &[(String, String)]) -> bool {
+pub(crate) fn needs_markers(query: &[(String, String)]) -> bool {
     let length: usize = query.iter().map(|(name, value)| name.len() + value.len() + 2).sum();
     length > SHORT_QUERY_MAX || query.iter().any(|(name, _)| name == "f")
 }
@@ -54,7 +54,7 @@ pub fn seal(query: Query) -> Query {
 }
 
 /// Removes the markers from a query and reports its integrity. Restores any `+` that became a space in transit.
-pub fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
+pub(crate) fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
     let is_end =
         |name: &str| name.trim_end_matches(|c: char| !c.is_ascii_alphanumeric()) == END_PARAM;
     let inside = |(name, _): &&(String, String)| name != CHECKSUM_PARAM && !is_end(name);

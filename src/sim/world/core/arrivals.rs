@@ -97,7 +97,7 @@ impl Core {
     /// Called when a message's flight is over. Ends the fault that affected the message, if the fault targeted only
     /// that message.
     #[inline(always)]
-    pub fn end_tampering(&mut self, flight: &Flight) {
+    pub(crate) fn end_tampering(&mut self, flight: &Flight) {
         if let Some(fault) = flight.fault
             && flight.fault_ends_with_message
         {

@@ -98,7 +98,7 @@ impl Slot {
 }
 
 impl Clock {
-    pub fn local_time(&self, now: Time) -> Time {
+    pub(crate) fn local_time(&self, now: Time) -> Time {
         let elapsed = now.since(self.global);
         if self.ppm == 0 {
             return self.local + elapsed;
@@ -108,7 +108,7 @@ impl Clock {
     }
 
     /// Converts a duration on this clock to world time, rounding up.
-    pub fn global_span(&self, local: Span) -> Span {
+    pub(crate) fn global_span(&self, local: Span) -> Span {
         if self.ppm == 0 {
             return local;
         }

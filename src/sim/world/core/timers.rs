@@ -92,7 +92,7 @@ impl Core {
     }
 
     /// Fires the node's timer at this index.
-    pub fn fire_timer(&mut self, nodes: &mut dyn Nodes, slot: usize, index: usize) {
+    pub(crate) fn fire_timer(&mut self, nodes: &mut dyn Nodes, slot: usize, index: usize) {
         self.origin = self.slots[slot].timers.swap_remove(index).origin;
         self.call_handler(nodes, slot, HandlerCall::Timer(index));
     }

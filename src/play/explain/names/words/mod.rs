@@ -12,9 +12,7 @@ pub use faultline_kit::words::kind_name;
 pub(crate) use format::format_percent;
 pub use format::{cropped, format_clock, format_metric, format_span};
 pub use network::{describe_link, flight_name, format_kind, initials, link_differences, link_name};
-pub use nodes::{
-    describe_node, impairments, node_name, node_states, role_badge, short, spoken_name,
-};
+pub use nodes::{describe_node, impairments, node_name, node_states, role_badge, short};
 pub(crate) use protocol::{TIMER_CONTEXT, field_name};
 pub use protocol::{describe_field, timer_name};
 pub(crate) use scene::violated_invariant;

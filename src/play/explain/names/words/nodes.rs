@@ -9,16 +9,6 @@ use faultline_sim::{Condition, Field, NodeId, Scene, Span, Value, tr};
 use super::format::format_percent;
 use super::scene::SceneExt;
 
-/// Returns a node's spoken name: `node 3` or `client 1`.
-pub fn spoken_name(id: NodeId) -> String {
-    match id.letter() {
-        'n' => tr!("node {id}", id = id.number()),
-        'c' => tr!("client {id}", id = id.number()),
-        _ if id.is_named() => id.to_string(),
-        _ => tr!("node {id}"),
-    }
-}
-
 /// Returns the name and value of the node's badge field: `term 4`.
 pub fn role_badge(node: &SceneNode) -> Option<String> {
     badge_field(node).map(|field| super::describe_field(field.name, &field.value))
