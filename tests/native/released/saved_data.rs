@@ -58,7 +58,7 @@ fn read_folders(release: &str, folders: &[&str]) -> Vec<(String, String)> {
         (path.file_stem().unwrap().display().to_string(), fs::read_to_string(path).unwrap())
     };
     let entries =
-        folders.iter().flat_map(|it| fs::read_dir(release_dir(release).join(it)).unwrap());
+        folders.iter().flat_map(|it| fs::read_dir(release_dir(release).join(it))).flatten();
     let mut files: Vec<_> = entries.map(read).collect();
     files.sort();
     files
@@ -178,9 +178,22 @@ fn released_json_export_replays_identically_and_keeps_its_fields() {
     }
 }
 
+/// Returns the id and the text of a row of `tasks.tsv`, which lists the released tasks whose text is still in `content`.
+fn task_with_checksum(row: &str) -> (String, String) {
+    let [_, id, sum] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
+    let released = LessonRef { id: id.into(), sum: sum.into(), seed: None };
+    let current = lesson::text_of(id).filter(|text| LessonRef::new(Some(id), text) == released);
+    let text = current.or_else(|| released.earlier_text());
+    let text = text.unwrap_or_else(|| {
+        panic!("{id} has changed: add its released text to the lab's `earlier!`")
+    });
+    (id.into(), text.into())
+}
+
 #[test]
 fn released_tasks_start_and_remain_known_to_the_grader() {
-    let files = RELEASES.map(|release| read_folders(release, &["lessons", "outages"])).concat();
+    let mut files = RELEASES.map(|release| read_folders(release, &["lessons", "outages"])).concat();
+    files.extend(include_str!("../../released/tasks.tsv").lines().skip(1).map(task_with_checksum));
     assert_eq!(files.len(), 101 + 27 + 12 + 34 + 6);
     for (id, text) in files {
         let [released, today] = [text.as_str(), lesson::text_of(&id).unwrap()]
