@@ -137,6 +137,7 @@ pub trait Run {
         None
     }
 
+    /// Returns the parts of a designed system and their calls, if the lab has one.
     fn system_map(&self) -> Option<faultline_sim::system::SystemMap> {
         None
     }

@@ -8,9 +8,13 @@ const SPAN_BYTES_MAX: usize = 1_000;
 /// How a part of a text is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Style {
+    /// Ordinary text.
     Plain,
+    /// Text between single asterisks.
     Emphasis,
+    /// Text between double asterisks.
     Strong,
+    /// Text between backticks.
     Code,
 }
 
@@ -73,6 +77,7 @@ impl AuthorText {
         self.0.iter().map(|(_, text)| text.as_str()).collect()
     }
 
+    /// Returns the text as HTML.
     pub fn to_html(&self) -> String {
         let html = |(style, text): &(Style, String)| match style.element() {
             Some(name) => format!("<{name}>{}</{name}>", escape_html(text)),
@@ -81,6 +86,7 @@ impl AuthorText {
         self.0.iter().map(html).collect()
     }
 
+    /// Returns the text as Markdown.
     pub fn to_markdown(&self) -> String {
         let markdown = |(style, text): &(Style, String)| match style {
             Style::Code => format!("`{text}`"),

@@ -18,6 +18,7 @@ pub struct Decision {
 pub struct HandledRequest {
     /// The hash of the lab's own identifier.
     pub id: u64,
+    /// Whether the request has been finished.
     pub is_finished: bool,
 }
 

@@ -73,6 +73,7 @@ impl LinkSettings {
 }
 
 impl Latency {
+    /// Returns the median delay.
     pub fn median(self) -> Span {
         match self {
             Latency::Constant(median) | Latency::LogNormal { median, .. } => median,

@@ -391,6 +391,7 @@ impl<P: Protocol> Cx<'_, P> {
         self.effects.details.push(Detail { firing, reason, arguments: Vec::new() });
     }
 
+    /// Records why the latest rule fired. The code that `rules!` generates calls this.
     #[inline(never)]
     pub fn record_reason(&mut self, because: impl Explanation) {
         let text = because.into_text(|arguments| {

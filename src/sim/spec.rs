@@ -182,6 +182,7 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
+    /// Returns the parts of a designed system and their calls, if the lab has one.
     fn system_map(&self, _world: &World<P>) -> Option<crate::system::SystemMap> {
         None
     }

@@ -6,6 +6,7 @@ use faultline_rulebook::keyed::{self, Field, Section};
 /// A kind of decision.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Decision {
+    /// The name by which mistakes refer to the decision.
     pub id: &'static str,
     /// The heading of the message or the timer.
     pub event: &'static str,
@@ -26,7 +27,9 @@ pub struct Decision {
 pub struct Mistake {
     /// The name of the lab's variant.
     pub id: &'static str,
+    /// The id of the decision that the bug changes.
     pub decision: &'static str,
+    /// The mistake's name for the learner.
     pub title: &'static str,
     /// The invariant, goal or metric that shows the harm.
     pub measure: &'static str,
@@ -39,7 +42,9 @@ pub struct Mistake {
 /// The contents of a `practice.txt`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Book {
+    /// The kinds of decision.
     pub decisions: Vec<Decision>,
+    /// The mistakes.
     pub mistakes: Vec<Mistake>,
     /// The id and the lines of each situation. One without a mistake only supplies look-alikes.
     pub(super) situations: Vec<(&'static str, Vec<&'static str>)>,

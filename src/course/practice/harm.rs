@@ -11,6 +11,7 @@ const SAMPLE_INTERVAL: Span = Span::from_ms(20);
 /// The moment at which the runs with and without a mistake stop.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct VisibleHarm {
+    /// The time of the moment.
     pub time: Time,
     /// The harm so far.
     pub harm: Harm,

@@ -40,7 +40,9 @@ pub const MISTAKES_MAX: usize = 5;
 /// Two questions for each of a few mistakes, shuffled.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Round {
+    /// What the round was generated from.
     pub request: Request,
+    /// The mistakes that the round asks about.
     pub mistakes: Vec<Mistake>,
     /// The questions in the order in which a submission numbers them. They are asked in another order.
     pub questions: Vec<Question>,
@@ -51,6 +53,7 @@ pub struct Round {
 /// A question as the learner meets it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Turn {
+    /// The question that is asked.
     pub question: Question,
     /// Its index in [`Round::questions`], or `None` if it is neither submitted nor graded.
     pub index: Option<usize>,
@@ -59,10 +62,15 @@ pub struct Turn {
 /// One step of a correct run, at which the learner decides.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question {
+    /// The mistake that the question is about.
     pub mistake: Mistake,
+    /// The kind of decision.
     pub decision: Decision,
+    /// The run.
     pub script: Script,
+    /// The step that decides.
     pub step: StepIndex,
+    /// The time of that step.
     pub time: Time,
     /// The facts in English.
     pub facts: Facts,
@@ -75,7 +83,9 @@ pub struct Question {
 /// The choice that the run with the bug makes, and its consequence.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Trap {
+    /// The index of the choice.
     pub choice: usize,
+    /// The consequence.
     pub harm: Harm,
 }
 
@@ -85,21 +95,30 @@ pub enum Harm {
     /// An invariant breaks at this time, or a goal is missed when the run ends at this time.
     At(Time),
     /// A metric ends worse.
-    Worse { with: u64, without: u64 },
+    Worse {
+        /// The value with the bug.
+        with: u64,
+        /// The value without it.
+        without: u64,
+    },
 }
 
 /// A question in the reader's language, with the reason for its answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wording {
+    /// The facts that decide.
     pub facts: Facts,
     /// The protocol's name for the message. It is empty for a timer.
     pub kind: &'static str,
     /// The nodes other than the sender and the one that decides.
     pub others: Vec<NodeId>,
+    /// The sentence that says what happens.
     pub say: String,
+    /// The label of each choice.
     pub choices: Vec<String>,
     /// The rule that has decided, and its reason in this step.
     pub rule: RuleText,
+    /// The reason in this step.
     pub because: String,
     /// The time at which the script stops.
     pub end: Time,

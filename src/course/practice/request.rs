@@ -13,6 +13,7 @@ const TEXT_MAX: usize = 10_000;
 /// A parsed line. Its mistakes are checked only once the lab is loaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
+    /// The lab's id.
     pub lab: &'static str,
     /// The id of each mistake, with its line and column. If there are none, the number chooses them.
     pub(super) mistakes: Vec<(String, (usize, usize))>,
@@ -49,6 +50,7 @@ pub(super) fn error_at((line, column): (usize, usize), message: String) -> Scrip
 }
 
 impl Request {
+    /// Parses a line that begins with `practice`.
     pub fn read(text: &str) -> Result<Request, ScriptError> {
         if text.len() > TEXT_MAX || !is_request(text) {
             return Err(error_at(

@@ -5,18 +5,25 @@ use faultline_sim::{Condition, Fact, LinkSettings, NodeId, Ppm, Protocol, Scene,
 /// A fault of a node or of one direction of a link. The variants are ordered from the most to the least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Obstacle {
+    /// The node is down.
     Crashed(NodeId),
+    /// The node is paused.
     Paused(NodeId),
+    /// The link delivers nothing.
     Cut(NodeId, NodeId),
     /// The node takes longer to handle each event.
     Slow(NodeId),
+    /// The node's disk takes longer to write.
     SlowDisk(NodeId),
     /// The server fails some or all requests.
     Failing(NodeId),
     /// The server takes longer to work on each request.
     SlowWork(NodeId),
+    /// The server has lost some of its threads.
     FewerThreads(NodeId),
+    /// The link loses some messages.
     LossyLink(NodeId, NodeId),
+    /// The link delays its messages.
     SlowLink(NodeId, NodeId),
 }
 

@@ -47,13 +47,16 @@ enum TemplateForm {
 /// A word of a line and its starting column, counted from 1.
 #[derive(Clone, Copy, Debug)]
 pub struct Word<'a> {
+    /// The column of the first character.
     pub column: usize,
+    /// The word, cleaned for parsing.
     pub text: &'a str,
     /// The word as part of a text for readers. Unlike `text`, it keeps full-width punctuation and joiners.
     pub prose: &'a str,
 }
 
 impl<'a> Word<'a> {
+    /// Creates a word that needs no cleaning.
     pub fn new(column: usize, text: &'a str) -> Word<'a> {
         Word { column, text, prose: text }
     }
@@ -62,10 +65,13 @@ impl<'a> Word<'a> {
 /// An error message and the column that it refers to.
 #[derive(Debug)]
 pub struct ParseError {
+    /// The column, counted from 1.
     pub column: usize,
+    /// What is wrong, for the user.
     pub message: String,
 }
 
+/// The result of parsing a part of a line.
 pub type ParseResult<T> = Result<T, ParseError>;
 
 impl Template {

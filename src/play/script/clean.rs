@@ -9,6 +9,7 @@ use super::action::{Word, words};
 pub struct CleanLine<'a> {
     /// Line number, starting at 1.
     pub number: usize,
+    /// The line, cleaned for parsing.
     pub text: Cow<'a, str>,
     /// The line as a text for readers. Empty if it equals `text`.
     prose: String,

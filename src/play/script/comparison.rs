@@ -56,6 +56,7 @@ pub fn valid_values(kind: FieldType) -> String {
     }
 }
 
+/// A condition on a metric or on a node's field.
 #[derive(Clone, Debug)]
 pub struct Comparison {
     /// The node whose field is compared, or `None` for a metric.
@@ -133,6 +134,7 @@ impl Comparison {
         Ok(Comparison { owner: Some(owner), name: name.into(), test })
     }
 
+    /// Returns whether the condition is true of the run.
     pub fn holds(&self, run: &dyn Run) -> bool {
         self.actual(run).is_some_and(|(actual, _)| self.accepts(actual))
     }

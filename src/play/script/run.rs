@@ -130,6 +130,7 @@ impl ScriptPlayer {
         })
     }
 
+    /// Returns the run that is being played.
     pub fn run(&self) -> &dyn Run {
         self.run.as_ref()
     }
@@ -191,6 +192,7 @@ impl ScriptPlayer {
     }
 }
 
+/// Starts the run of a script's setup.
 pub fn start_run(script: &Script) -> Result<Box<dyn Run>, ScriptError> {
     script.setup.start().map_err(|message| ScriptError::new(1, 1, message))
 }
@@ -209,7 +211,12 @@ fn run_deadline(runner: &ScriptRunner, limits: Limits) -> Time {
 /// The result of processing one event or script line.
 pub enum PlaybackEvent {
     /// A recorded step, and the script line that caused it, if any.
-    Step { step: Box<Step>, scripted: Option<ScriptedInput> },
+    Step {
+        /// The step.
+        step: Box<Step>,
+        /// The line and its input.
+        scripted: Option<ScriptedInput>,
+    },
     /// A step that was not recorded.
     UnrecordedStep,
     /// A script line failed.
@@ -226,6 +233,7 @@ pub enum PlaybackEvent {
 pub struct ScriptedInput {
     /// Zero-based index of the line.
     pub line: usize,
+    /// The input that was applied.
     pub input: Input,
     /// Whether another event was due at the same time.
     pub has_event_due: bool,
@@ -234,9 +242,11 @@ pub struct ScriptedInput {
 /// How much of an event is recorded. Inputs are always recorded in full.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Recording {
+    /// Nothing.
     Off,
     /// Without text: see [`Run::step_outline`].
     Outline,
+    /// The whole step.
     Full,
 }
 

@@ -31,8 +31,11 @@ pub struct Rhythm {
 /// An interval of simulated time, and its playback duration in real microseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Segment {
+    /// The start of the interval.
     pub from: Time,
+    /// The end of the interval.
     pub until: Time,
+    /// The time that it takes to watch.
     pub playback_us: u64,
 }
 

@@ -1,6 +1,5 @@
 //! The outcomes of a crowd's requests in the last [`WINDOW`].
 
-use crate::id::FaultId;
 use crate::time::Time;
 
 use super::{Outcome, Request, RequestLog, WINDOW};

@@ -34,7 +34,7 @@ fn checks_for_file(file: &str) -> Vec<Check> {
 
     let (mut checks, native): (_, &[&str]) = match file.split('/').collect::<Vec<_>>()[..] {
         ["src", "labs", lab, ..] => {
-            (vec![Check::Lab(lab.into())], &["catalogue::", "exports::", "manual::", "tidy::"])
+            (vec![Check::Lab(lab.into())], &["catalogue::", "manual::", "tidy::"])
         }
         ["src", "play", ..] => (shared("play"), &["links::", "tidy::"]),
         ["src", name @ ("course" | "grading" | "encoding"), ..] => {
@@ -66,7 +66,7 @@ fn checks_for_file(file: &str) -> Vec<Check> {
         [first, ..] if first == "docs" || first.ends_with(".md") => {
             (vec![], &["manual", "documented", "markdown::", "blocks::", "embedding::"])
         }
-        _ => (vec![Check::Workspace, Check::JavaScript], &["layers::", "exports::", "tidy::"]),
+        _ => (vec![Check::Workspace, Check::JavaScript], &["layers::", "tidy::"]),
     };
     checks.extend(native.iter().map(|filter| Check::Native(filter.to_string())));
     checks

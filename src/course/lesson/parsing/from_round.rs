@@ -12,6 +12,7 @@ use crate::outage::line_at;
 use crate::practice::{self, Round};
 
 impl Lesson {
+    /// Returns a lesson that asks a practice round's questions.
     pub fn from_round(round: &Round) -> Lesson {
         let step = |question: &practice::Question| {
             round.mistakes.iter().take_while(|it| **it != question.mistake).count()
@@ -27,6 +28,7 @@ impl Lesson {
         }
     }
 
+    /// Returns whether the lesson was made from a practice round.
     pub fn is_round(&self) -> bool {
         self.cards.first().is_some_and(|it| it.line == 0) && practice::is_request(&self.title)
     }

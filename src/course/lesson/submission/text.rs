@@ -446,6 +446,7 @@ impl Submission {
         !self.seal.is_empty() || self.release() >= Some(Release::V0_7)
     }
 
+    /// Returns whether the seal matches the work.
     pub fn has_valid_seal(&self) -> bool {
         self.seal == self.expected_seal()
     }

@@ -10,6 +10,7 @@ use faultline_sim::{Condition, Input, Latency, Look, NodeId, Ppm, Scene, Span};
 
 use super::Attack;
 
+/// Chooses the faults of an attack from a seed.
 pub struct Adversary {
     lab: &'static Lab,
     seed: u64,
@@ -100,6 +101,7 @@ impl Adversary {
         self.follow_up.is_some()
     }
 
+    /// Draws a number below `n`.
     pub fn random_below(&mut self, n: u64) -> u64 {
         self.random_draws += 1;
         Rng::new(self.seed, Purpose::Outside(1), self.random_draws).below(n)
@@ -121,6 +123,7 @@ impl Adversary {
         Span(1 + self.random_below(1_000))
     }
 
+    /// Returns the time until the next move.
     pub fn next_delay(&mut self) -> Span {
         if let Some((pause, _)) = self.follow_up {
             return pause;

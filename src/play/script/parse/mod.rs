@@ -146,6 +146,7 @@ fn error_at_start(message: String) -> ScriptError {
 }
 
 impl ParseError {
+    /// Adds the line number.
     pub fn on_line(self, line: usize) -> ScriptError {
         ScriptError::new(line, self.column, self.message)
     }

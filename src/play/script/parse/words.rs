@@ -22,6 +22,7 @@ pub(crate) fn require_words(words: &[Word<'_>], expected: &str) -> ParseResult<(
     if words.is_empty() { error_at_column(1, expected) } else { Ok(()) }
 }
 
+/// Returns an error at this column.
 pub fn error_at_column<T>(column: usize, message: impl Into<String>) -> ParseResult<T> {
     Err(ParseError { column, message: message.into() })
 }

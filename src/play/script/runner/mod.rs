@@ -76,7 +76,12 @@ struct PendingFiring {
 /// The effect of a script line, which the caller must apply to the run.
 pub enum ScriptEffect {
     /// Apply this input. If the run rejects it, call [`ScriptRunner::handle_rejection`].
-    Input { line: usize, input: Input },
+    Input {
+        /// Zero-based index of the line.
+        line: usize,
+        /// The input to apply.
+        input: Input,
+    },
     /// End the run here.
     Stop,
     /// Report this problem and continue.
@@ -120,6 +125,7 @@ impl RunnerState {
 }
 
 impl ScriptRunner {
+    /// Creates a runner at the script's first line.
     pub fn new(script: Rc<Script>, run: &dyn Run) -> ScriptRunner {
         let has_sent_trigger = contains_sent_trigger(&script);
         let mut runner = ScriptRunner {
@@ -173,6 +179,7 @@ impl ScriptRunner {
         &self.script
     }
 
+    /// Returns how far the script has run.
     pub fn state(&self) -> &RunnerState {
         &self.state
     }

@@ -13,12 +13,15 @@ const COMPRESSION_LEVEL: u8 = 9;
 /// The result of decompressing a text.
 #[derive(Debug, PartialEq)]
 pub enum Unpacked {
+    /// The whole text.
     Complete(String),
     /// The input was truncated. This is the part that could be recovered.
     Truncated(String),
+    /// The input is not a compressed text.
     Damaged,
 }
 
+/// Compresses a text into characters that are safe in a URL.
 pub fn pack(text: &str) -> String {
     URL_SAFE_NO_PAD.encode(compress_to_vec(text.as_bytes(), COMPRESSION_LEVEL))
 }
