@@ -86,13 +86,13 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
         )?;
         writeln!(out)?;
     } else if let Some(attempt) = &args.gradebook {
-        let mut options = GradebookOptions::default();
-        options.attempts =
-            if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best };
-        options.tasks = args.task.clone();
-        options.column = args.column.clone();
-        options.out_of = args.out_of.clone();
-        options.times = times;
+        let options = GradebookOptions {
+            attempts: if attempt == "last" { AttemptPolicy::Last } else { AttemptPolicy::Best },
+            tasks: args.task.clone(),
+            column: args.column.clone(),
+            out_of: args.out_of.clone(),
+            times,
+        };
 
         let report = match gradebook(&rows, class.as_ref(), &options) {
             Ok(report) => report,

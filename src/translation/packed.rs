@@ -30,10 +30,12 @@ pub fn unpack(packed: &str) -> Option<Catalogue> {
         return None;
     };
 
-    let mut catalogue = Catalogue::default();
-    catalogue.language = language.into();
-    catalogue.has_decimal_comma = decimal_mark == ",";
-    catalogue.plural_forms = plural_forms.bytes().map(|digit| digit.wrapping_sub(b'0')).collect();
+    let mut catalogue = Catalogue {
+        language: language.into(),
+        has_decimal_comma: decimal_mark == ",",
+        plural_forms: plural_forms.bytes().map(|digit| digit.wrapping_sub(b'0')).collect(),
+        ..Default::default()
+    };
     for contraction in contractions.split_terminator(RECORD) {
         let (words, merged) = contraction.split_once(FIELD)?;
         catalogue.contractions.push((words.into(), merged.into()));

@@ -15,11 +15,13 @@ pub fn pseudo_catalogue(templates: &Templates) -> Catalogue {
         let forms = [&message.english, &message.plural].into_iter().filter(|form| !form.is_empty());
         (message.fingerprint(), forms.map(|form| accented(form)).collect())
     };
-    let mut catalogue = Catalogue::default();
-    catalogue.language = PSEUDO_TAG.into();
-    catalogue.has_decimal_comma = true;
-    catalogue.plural_forms = plural::table(plural::ENGLISH).unwrap_or_default();
-    catalogue.entries = templates.values().flatten().map(entry).collect();
+    let mut catalogue = Catalogue {
+        language: PSEUDO_TAG.into(),
+        has_decimal_comma: true,
+        plural_forms: plural::table(plural::ENGLISH).unwrap_or_default(),
+        entries: templates.values().flatten().map(entry).collect(),
+        ..Default::default()
+    };
     catalogue.entries.sort();
     catalogue
 }

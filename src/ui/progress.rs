@@ -35,8 +35,7 @@ pub fn mark_done(id: &str) {
 }
 
 pub fn load() -> Record {
-    let mut record = Record::default();
-    record.latest = store::get(&Key::latest());
+    let mut record = Record { latest: store::get(&Key::latest()), ..Default::default() };
     for id in Record::items().map(Item::id) {
         let position = store::get(&Key::position(&id, Assignment::Free)).unwrap_or_default();
         let Place { is_done, step } = Place::of_position(&position);

@@ -79,7 +79,7 @@ impl<'a> Sheet<'a> {
             subject.draw(&mut sheet);
         }
         if let Some(keys) = &scene.shown_parts {
-            sheet.keep_only(&keys);
+            sheet.keep_only(keys);
         }
 
         if language::current().is_some() {

@@ -9,12 +9,15 @@ fn use_entries(entries: &[(&str, &str, &[&str])]) {
         entries.iter().map(|(one, other, all)| (fingerprint("", one, other), forms(all))).collect();
     entries.sort();
 
-    let mut catalogue = Catalogue::default();
-    catalogue.has_decimal_comma = true;
-    catalogue.plural_forms =
-        (0..200).map(|count| u8::from(count % 10 != 1 || count % 100 == 11)).collect();
-    catalogue.contractions = vec![("de el".into(), "del".into())];
-    catalogue.entries = entries;
+    let catalogue = Catalogue {
+        has_decimal_comma: true,
+        plural_forms: (0..200)
+            .map(|count| u8::from(count % 10 != 1 || count % 100 == 11))
+            .collect(),
+        contractions: vec![("de el".into(), "del".into())],
+        entries,
+        ..Default::default()
+    };
     set(Some(catalogue.leak()));
 }
 
@@ -72,8 +75,7 @@ fn a_part_keeps_its_name_at_the_start_of_a_sentence() {
 #[test]
 fn chinese_has_no_space_before_a_percent_sign() {
     for (language, expected) in [("zh-CN", "58%"), ("es", "58 %")] {
-        let mut catalogue = Catalogue::default();
-        catalogue.language = language.into();
+        let catalogue = Catalogue { language: language.into(), ..Default::default() };
         set(Some(catalogue.leak()));
         assert_eq!(number("58 %"), expected);
     }

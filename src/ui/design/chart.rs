@@ -307,8 +307,7 @@ mod tests {
 
     #[test]
     fn instant_refusals_are_no_latency_but_cache_hits_are() {
-        let mut metrics = SecondMetrics::default();
-        metrics.errors = 40;
+        let mut metrics = SecondMetrics { errors: 40, ..Default::default() };
         assert_eq!([0, 9].map(|us| latency(Some(Span(us)), metrics)), [None, Some(9)]);
         metrics.cache_hits = 50;
         assert_eq!(latency(Some(Span::ZERO), metrics), Some(0));

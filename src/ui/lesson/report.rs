@@ -59,8 +59,8 @@ fn schedule_slice(weak: Weak<RefCell<ScoreReport>>) -> Timeout {
             Some(Ok(_)) => {
                 let points = report.replay.points();
                 let score = ProgressScore {
-                    points: points.got as u64,
-                    of: points.of as u64,
+                    points: points.got,
+                    of: points.of,
                     finished: report.is_finished,
                     missed: report.has_missed_goal,
                     solved: report.replay.is_outage_solved(),

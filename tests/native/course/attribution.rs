@@ -36,10 +36,11 @@ fn graded(files: &[(&str, &str)]) -> Vec<Row> {
 }
 
 fn options(tasks: &[&str], column: Option<&str>) -> GradebookOptions {
-    let mut options = GradebookOptions::default();
-    options.tasks = tasks.iter().map(|task| task.to_string()).collect();
-    options.column = column.map(String::from);
-    options
+    GradebookOptions {
+        tasks: tasks.iter().map(|task| task.to_string()).collect(),
+        column: column.map(String::from),
+        ..Default::default()
+    }
 }
 
 fn class(sheet: &str) -> ClassList {

@@ -229,8 +229,7 @@ fn a_round_has_a_title_in_the_gradebook_and_can_be_named_by_it() {
     let rows =
         [graded_row("Ada", "", "practice raft number=name", 4), graded_row("Ada", "", "A", 1)];
     for name in ["Be the node", "be the node: Raft", "practice raft", "practice raft number=name"] {
-        let mut options = GradebookOptions::default();
-        options.tasks = vec![name.into()];
+        let options = GradebookOptions { tasks: vec![name.into()], ..Default::default() };
         let csv = gradebook(&rows, None, &options).unwrap().csv;
         assert!(csv.contains("attempts,Be the node: raft (out of 5),note"), "{name}: {csv}");
     }

@@ -76,9 +76,11 @@ fn the_last_attempt_is_the_last_in_time_in_any_order_of_files() {
         [0, 1].map(|index| with_time(ATTEMPTS[index], 1_800_000_000 + index as i64));
     for files in [[LESSON, "junk", &early, &late], [&late, "junk", &early, LESSON]] {
         let grading = graded(&files);
-        let mut options = GradebookOptions::default();
-        options.attempts = AttemptPolicy::Last;
-        options.times = grading.times();
+        let options = GradebookOptions {
+            attempts: AttemptPolicy::Last,
+            times: grading.times(),
+            ..Default::default()
+        };
         let book = gradebook(&grading.rows(), None, &options).unwrap();
         assert_eq!(book.csv.lines().last(), Some("Ada Lovelace,,2,8,"));
     }
