@@ -150,7 +150,10 @@ impl Controller {
                 self.refresh(is_whole_page);
                 return None;
             }
-            Message::Story(message) => self.handle_story(message),
+            Message::Story(message) => {
+                self.playback.is_pause_chosen = false;
+                self.handle_story(message);
+            }
             Message::Comparison(call) => call.apply(self),
             Message::Notice(message) => self.handle_notice(message),
             Message::Cancel => self.cancel(),

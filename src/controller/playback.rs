@@ -61,6 +61,8 @@ pub enum Driver {
 /// The state of playback.
 pub struct Playback {
     pub(crate) driver: Driver,
+    /// Whether the user has paused or stepped, and has not played since.
+    pub(crate) is_pause_chosen: bool,
     /// The time of the last frame, in milliseconds.
     last_frame_at: Option<f64>,
     /// The time at which playback by the clock pauses, if it only shows the effect of an action.
@@ -86,6 +88,7 @@ impl Playback {
     pub(crate) fn new(pace: Pace, initial_position: (StepIndex, Time)) -> Playback {
         Playback {
             driver: Driver::Paused,
+            is_pause_chosen: false,
             last_frame_at: None,
             stop_time: None,
             start_positions: Vec::new(),
@@ -191,9 +194,15 @@ impl Controller {
                 self.playback.pause();
                 self.notifier.notify(tr!("Paused because the page was hidden.").into());
             }
-            PlaybackMsg::Step(direction) => self.step(direction),
+            PlaybackMsg::Step(direction) => {
+                self.playback.is_pause_chosen = true;
+                self.step(direction);
+            }
             PlaybackMsg::TurnPage(direction) => self.turn_page(direction),
-            PlaybackMsg::Navigate(to) => self.apply_move(to),
+            PlaybackMsg::Navigate(to) => {
+                self.playback.is_pause_chosen = true;
+                self.apply_move(to);
+            }
             PlaybackMsg::Reset if self.story_bar().is_some() => {
                 self.handle_story(StoryMsg::Restart)
             }
@@ -224,7 +233,8 @@ impl Controller {
         if self.is_preparing() {
             return;
         }
-        if self.playback.offers_pause() {
+        self.playback.is_pause_chosen = self.playback.offers_pause();
+        if self.playback.is_pause_chosen {
             if !self.stop_playing_story() {
                 self.playback.pause();
             }
@@ -274,10 +284,12 @@ impl Controller {
         self.selection.hovered_step = None;
     }
 
-    /// Performs the main button's action. A paused run then plays, unless the user is stepping through it or prefers
+    /// Performs the main button's action. A paused run then plays, unless the user has chosen the pause or prefers
     /// reduced motion.
     pub(crate) fn act_and_play(&mut self, act: impl FnOnce(&mut Controller)) {
-        let is_idle = !self.playback.is_playing() && self.displays[0].moment().is_none();
+        let is_idle = !self.playback.is_playing()
+            && !self.playback.is_pause_chosen
+            && self.displays[0].moment().is_none();
         let before = self.past_actions();
         act(self);
 

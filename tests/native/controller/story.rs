@@ -231,6 +231,23 @@ fn a_lesson_has_a_headline_only_while_the_learner_steps() {
 }
 
 #[test]
+fn a_main_action_does_not_end_a_pause_that_the_learner_chose() {
+    for lab in ["raft", "bully"] {
+        let mut player = Player::open(&format!("/lab/{lab}?seed=1"), MOVING);
+        (0..100).for_each(|_| player.frame_after(50.0));
+        assert!(player.is_playing(), "{lab}");
+        player.send(PlaybackMsg::Toggle);
+
+        let node = player.session().scene().nodes[0].id;
+        for input in [Input::Crash(node), Input::Restart(node)] {
+            player.send(Edit::ApplyMainAction(vec![input]));
+            assert!(!player.is_playing(), "{lab}");
+        }
+        assert_eq!(player.actions().len(), 2, "{lab}");
+    }
+}
+
+#[test]
 fn a_main_action_plays_on_except_with_reduced_motion() {
     let mut player = Player::open("/lab/raft?seed=1", STILL);
     let first_leader = player.session().find("leader").unwrap();
