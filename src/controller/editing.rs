@@ -34,7 +34,11 @@ impl Controller {
             Edit::Partition(edit) => self.edit_partition(side, edit),
             Edit::Marker(message) => return self.handle_marker(side, message),
             Edit::SwitchRun(run) => self.switch_run(side, run),
-            Edit::ReplayWith(name, value) => self.replay_with(name, value),
+            Edit::ReplayWith(name, value) => self.replay_with(|it| it.replay_with(name, value)),
+            Edit::ReplayWithSetup(setup) => {
+                self.effects.push(Effect::CloseDialog);
+                self.replay_with(|it| it.replay_with_setup(&setup));
+            }
             Edit::SetProgram(text) => self.run_program(side, &text),
             Edit::Design { text, selection } => self.run_design(&text, selection),
             Edit::NoteDesignSearch => self.design_baseline.note_search(),

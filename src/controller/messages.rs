@@ -192,6 +192,8 @@ pub enum Edit {
     SwitchRun(RunId),
     /// Replays the run's actions with another initial value of the parameter with this name.
     ReplayWith(&'static str, u64),
+    /// Replays the run's actions with this seed, variant and settings.
+    ReplayWithSetup(Setup),
     /// Replays the run's actions with this program on the nodes.
     SetProgram(String),
     /// Replays the run's actions with an edited design.

@@ -4,7 +4,7 @@ use faultline_kit::Setup;
 use faultline_play::analysis::search::Walkthrough;
 use faultline_play::script::Action;
 use faultline_play::share::link::Link;
-use faultline_play::{REPLAY_MAX, Script};
+use faultline_play::{EditResult, REPLAY_MAX, Script, Session};
 use faultline_sim::{Span, StepIndex, Time, tr};
 
 use crate::{Controller, Effect, Markers, Selection, SelectionState};
@@ -104,13 +104,24 @@ impl Controller {
         }
     }
 
-    /// Replays the run's actions with another setting, up to the current time. The earlier run is kept.
-    pub(crate) fn replay_with(&mut self, name: &str, value: u64) {
-        if let Err(why) = self.runs.session(0).replay_with(name, value) {
-            return self.notifier.show_error(&why);
-        }
+    /// Replays the run's actions with other settings, up to the current time. The earlier run is kept.
+    pub(crate) fn replay_with(
+        &mut self,
+        replay: impl FnOnce(&mut Session) -> Result<EditResult, String>,
+    ) {
+        let EditResult { kept, refused, .. } = match replay(self.runs.session(0)) {
+            Ok(replayed) => replayed,
+            Err(why) => return self.notifier.show_error(&why),
+        };
+        self.reset_interaction();
         self.note_new_run();
-        self.notifier.announce(tr!("The same actions were replayed with the new setting."));
+
+        let text = tr!("The same actions were replayed with the new setting.");
+        if refused.is_empty() {
+            self.notifier.announce(text);
+        } else {
+            self.report_change(text.into(), &refused, kept);
+        }
     }
 
     /// Restarts the run with a new program. Drops the script's expectations, which applied to the old program.

@@ -3,8 +3,8 @@
 use faultline_course::course::{Item, Record};
 use faultline_course::lesson::outline;
 use faultline_course::outage::{pack_text, unpack_text};
-use faultline_kit::{Lab, Listing, Scenario, Setup, catalogue};
-use faultline_play::share::link::{Link, pairs, percent_decode};
+use faultline_kit::{Lab, Listing, Scenario, catalogue};
+use faultline_play::share::link::{pairs, percent_decode};
 use faultline_sim::language::translate;
 
 use super::browser;
@@ -256,11 +256,6 @@ fn encode_query(query: &Query) -> String {
     let part =
         |(name, value): &(String, String)| format!("{name}={}", browser::percent_encode(value));
     query.iter().map(part).collect::<Vec<_>>().join("&")
-}
-
-/// Returns the route of a setup. The route lists only the values that differ from the defaults.
-pub fn setup_hash(setup: &Setup) -> String {
-    Link::new(setup.clone()).hash()
 }
 
 /// Returns the route that plays a complete script.

@@ -46,10 +46,10 @@ enum RerunKind {
 /// An action to reapply at a given time, possibly in a different run.
 #[derive(Clone, Debug)]
 pub struct ScheduledAction {
-    time: Time,
-    text: String,
+    pub(super) time: Time,
+    pub(super) text: String,
     /// The message that the action targeted, if any.
-    message: Option<Envelope>,
+    pub(super) message: Option<Envelope>,
 }
 
 impl Session {
@@ -130,26 +130,6 @@ impl Session {
         self.actions_after(0, Time::ZERO, &[])
     }
 
-    /// Plays the run's actions again up to the playhead, in a new run that has this setting throughout.
-    pub fn replay_with(&mut self, name: &str, value: u64) -> Result<(), String> {
-        let mut script = self.script_with_setting(name, value)?;
-        let changes = self
-            .inputs()
-            .map(|it| it.input.clone())
-            .filter(|it| matches!(it, faultline_sim::Input::Set(own, _) if own == name));
-        let changes: Vec<_> = changes.map(|it| it.to_string()).collect();
-        let time = self.clock();
-        let mut actions = self.learner_actions();
-
-        actions.retain(|it| !changes.contains(&it.text));
-        script.lines.retain(|it| !changes.contains(&it.act.to_string()));
-        let choice = script.setup.text(name).unwrap_or_default();
-        self.open_run(&script, tr!("with {name}={choice}")).map_err(|why| why.message)?;
-        self.repeat_actions(actions);
-        self.seek_time(time);
-        Ok(())
-    }
-
     /// Inserts all of these actions at their times, creating a single new run. An action on a message is applied to the
     /// corresponding message in this run.
     pub fn add_actions(&mut self, actions: Vec<ScheduledAction>) -> Result<EditResult, InputError> {
@@ -160,20 +140,6 @@ impl Session {
         }
         let added = actions.into_iter().map(|action| (action, None)).collect();
         self.rerun_with_edits(&[], added, RunEdit::All(description), RerunKind::Edit)
-    }
-
-    /// Repeats the [learner's actions](Session::learner_actions) in a run that has just been [opened](Session::open_run).
-    /// They remain the learner's, and undo still returns to the previous run.
-    pub fn repeat_actions(&mut self, actions: Vec<ScheduledAction>) {
-        for action in actions {
-            self.run_to(action.time, REPLAY_MAX);
-            if let Err(InputError(reason)) = self.reapply(&action) {
-                let ScheduledAction { time, text, message } = action;
-                let rejected = RejectedAction { time, text, message, reason };
-                self.runs[self.current_index].rejected_actions.push(rejected);
-            }
-        }
-        self.merge_actions_into_opening();
     }
 
     /// Replays the run up to the current time without the learner's faults.
@@ -343,16 +309,7 @@ impl Session {
             }
             own_time = own_time.or(is_own.then(|| (self.position(), action.time)));
 
-            if let Err(why) = self.reapply(&action) {
-                refused.push((action.text.clone(), why.0.clone()));
-                let ScheduledAction { time, text, message } = action;
-                self.runs[self.current_index].rejected_actions.push(RejectedAction {
-                    time,
-                    text,
-                    message,
-                    reason: why.0,
-                });
-            }
+            refused.extend(self.reapply_or_reject(action));
         }
 
         // Record the edit at the new run's end, which tells undo whether the learner has acted since. Then seek back.
@@ -447,7 +404,7 @@ impl Session {
     }
 
     /// Returns the message that the input at this step targeted, if any.
-    fn message_of_step(&mut self, step: StepIndex) -> Option<Envelope> {
+    pub(super) fn message_of_step(&mut self, step: StepIndex) -> Option<Envelope> {
         match &self.step_at(step)?.cause {
             Cause::Input { message, .. } => message.clone(),
             Cause::Start | Cause::Deliver(_) | Cause::Timer(_) => None,
@@ -475,13 +432,30 @@ impl Session {
     }
 
     /// Advances to `time`, ignoring any `stop`, but not beyond the position `last`.
-    fn run_to(&mut self, time: Time, last: StepIndex) {
+    pub(super) fn run_to(&mut self, time: Time, last: StepIndex) {
         loop {
             let left = last.saturating_sub(self.position());
             if self.step_forward_until(time, left, |_| SeekControl::Continue).halt != Halt::Stop {
                 return;
             }
         }
+    }
+
+    /// Reapplies an action. If it is invalid, keeps it as a rejected chip, and returns its text and the reason.
+    pub(super) fn reapply_or_reject(
+        &mut self,
+        action: ScheduledAction,
+    ) -> Option<(String, String)> {
+        let InputError(reason) = self.reapply(&action).err()?;
+        let ScheduledAction { time, text, message } = action;
+        let refusal = (text.clone(), reason.clone());
+        self.runs[self.current_index].rejected_actions.push(RejectedAction {
+            time,
+            text,
+            message,
+            reason,
+        });
+        Some(refusal)
     }
 
     /// Reapplies an action from another run, retargeting it to the corresponding message if necessary.

@@ -41,25 +41,6 @@ impl Session {
         story
     }
 
-    /// Returns a script with this run's scripted actions at the same times, but with another initial value of a
-    /// parameter. It has no expectations, because those describe the original run.
-    pub fn script_with_setting(&self, name: &str, value: u64) -> Result<Script, String> {
-        let mut script = if self.is_untouched() {
-            self.timed_story()
-        } else {
-            let inputs = self.inputs().filter(|it| it.is_scripted() && !targets_message(&it.input));
-            let lines = inputs.map(|it| format!("\n{} {}", it.time.to_script(), it.input));
-            let start = Script { setup: self.setup().clone(), lines: Vec::new(), digest: None };
-            format!("{start}{}", lines.collect::<String>())
-                .parse::<Script>()
-                .map_err(|error| error.message)?
-        };
-
-        script.setup.set_param(name, value)?;
-        script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
-        Ok(script)
-    }
-
     fn generalized_actions(&self) -> Script {
         let mut lines: Vec<Line> = Vec::new();
         let mut last = Time::ZERO;

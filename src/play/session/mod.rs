@@ -20,6 +20,8 @@ mod moves;
 mod origins;
 mod outcome;
 mod pacing;
+mod recast;
+mod replay;
 mod restore;
 mod runs;
 pub(crate) mod samples;

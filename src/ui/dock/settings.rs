@@ -35,29 +35,20 @@ impl DockSettings {
         self.setup.is_some() || group_params(&self.live_params).len() > count
     }
 
-    /// Renders a setting. Changing a live parameter affects the current run. Any other parameter starts a new run,
-    /// which repeats the current run's actions if the parameter is one of the dock's.
+    /// Renders a setting. Changing a live parameter affects the current run. Any other parameter replays the run.
     fn render_setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
-        let setup = self.setup.clone();
-        let onchange =
-            self.dispatch.reform(move |changed: Result<(&'static Param, u64), String>| {
-                let msg = changed.and_then(|(param, value)| {
-                    match setup.clone().filter(|_| !param.live) {
-                        Some(setup) if setup.lab().beside_stage.contains(&param.name) => {
-                            Ok(Edit::ReplayWith(param.name, value).into())
-                        }
-                        Some(mut setup) => {
-                            setup.set_param(param.name, value)?;
-                            setup.start().map(|_| Msg::Panel(PanelMsg::LoadSetup(setup)))
-                        }
-                        None => {
-                            Ok(Edit::ApplyInputs(vec![Input::Set(param.name.into(), value)]).into())
-                        }
-                    }
-                });
-
-                msg.unwrap_or_else(|why| Msg::Notify(NotifyMsg::ShowError(why)))
-            });
+        let can_replay = self.setup.is_some();
+        let onchange = self.dispatch.reform(
+            move |changed: Result<(&'static Param, u64), String>| match changed {
+                Ok((param, value)) if can_replay && !param.live => {
+                    Edit::ReplayWith(param.name, value).into()
+                }
+                Ok((param, value)) => {
+                    Edit::ApplyInputs(vec![Input::Set(param.name.into(), value)]).into()
+                }
+                Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
+            },
+        );
 
         let key = params[0].0.name;
         let changed =
@@ -155,7 +146,7 @@ impl DockSettings {
             match variant
                 .map(|variant| setup.set_variant(variant.name).and_then(|()| setup.start()))
             {
-                Some(Ok(_)) => Msg::Panel(PanelMsg::LoadSetup(setup)),
+                Some(Ok(_)) => Msg::from(Edit::ReplayWithSetup(setup)),
                 Some(Err(why)) => Msg::Notify(NotifyMsg::ShowError(why)),
                 None => Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Setup))),
             }
@@ -229,7 +220,7 @@ pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
         settings.dispatch.reform(move |_: MouseEvent| {
             let mut setup = setup.clone();
             setup.seed = (js_sys::Math::random() * 10_000.0) as u64;
-            Msg::Panel(PanelMsg::LoadSetup(setup))
+            Msg::from(Edit::ReplayWithSetup(setup))
         })
     };
 

@@ -12,9 +12,7 @@ use faultline_sim::{StepIndex, tr};
 
 use crate::browser;
 use crate::chunk::LOAD_ERROR_MESSAGE;
-use crate::host::navigate;
 use crate::keyboard_nav::{describe_selection, selection_selector};
-use crate::route::setup_hash;
 use crate::state::{
     Dialog, MarkerMsg, Msg, NoticeMsg, NotifyMsg, PanelMsg, PlaybackMsg, RulesFormat, Selection,
     SelectionMsg, Tab,
@@ -120,10 +118,6 @@ impl Player {
                 self.panels.rule_sources = Shared::new(listing::parse(&text))
             }
             PanelMsg::GoToFiring { file, line } => self.go_to_firing(side, file, line),
-            PanelMsg::LoadSetup(setup) => {
-                self.panels.dialog = None;
-                navigate(&setup_hash(&setup));
-            }
         }
     }
 

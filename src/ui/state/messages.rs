@@ -4,7 +4,6 @@ use yew::prelude::Callback;
 
 use faultline_controller::Message;
 use faultline_diagrams::slides::{Moments, Slide};
-use faultline_kit::Setup;
 use faultline_play::share::link::Link;
 use faultline_play::{LogFilter, WhySubject};
 use faultline_sim::{MsgId, StepIndex, Time};
@@ -136,8 +135,6 @@ pub enum PanelMsg {
         file: usize,
         line: u32,
     },
-    /// Leaves the page for a new run with this setup.
-    LoadSetup(Setup),
 }
 
 /// Events from the browser.

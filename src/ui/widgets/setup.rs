@@ -8,7 +8,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Input, msg, tr, trn};
 
 use crate::browser;
-use crate::state::{Edit, Msg, NotifyMsg, PanelMsg};
+use crate::state::{Edit, Msg, NotifyMsg};
 use crate::text::with_markup;
 
 use super::{render_choice_options, render_prose};
@@ -27,7 +27,7 @@ pub fn SetupDialog(props: &SetupDialogProps) -> Html {
     let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
         match setup_from_form(&setup, &event) {
-            Ok(setup) => Msg::Panel(PanelMsg::LoadSetup(setup)),
+            Ok(setup) => Msg::from(Edit::ReplayWithSetup(setup)),
             Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
         }
     });
@@ -40,7 +40,7 @@ pub fn SetupDialog(props: &SetupDialogProps) -> Html {
                 { for props.setup.lab().params.iter().map(|param| render_param_field(props, param)) }
             </div>
             <div class="row">
-                <button type="submit" class="button main">{ tr!("Restart with these settings") }</button>
+                <button type="submit" class="button main">{ tr!("Replay with these settings") }</button>
                 <span class="soft small">{ tr!("Settings that can change during a run have their own button.") }</span>
             </div>
         </form>

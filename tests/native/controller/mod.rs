@@ -12,6 +12,7 @@ mod playback;
 pub mod player;
 mod random_messages;
 mod reopening;
+mod settings;
 mod story;
 mod talks;
 mod tasks;

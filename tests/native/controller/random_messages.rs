@@ -157,6 +157,9 @@ impl Monkey {
                 let run = NewRun { script, name: "another".into(), start, finding: None };
                 ("open a run", Edit::Open(Box::new(run)).into())
             }
+            13 if self.lesson.is_none() && self.player.controller.can_edit_past() => {
+                ("replay with another seed", Edit::ReplayWithSetup(other_setup).into())
+            }
             9 => ("compare runs", ComparisonMsg::CompareSavedRuns.into()),
             10 => ("compare setups", ComparisonMsg::CompareWith(other_setup, None).into()),
             11..=13 => ("close the comparison", ComparisonMsg::Close.into()),

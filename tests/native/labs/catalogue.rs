@@ -140,8 +140,8 @@ fn another_policy_replays_the_same_actions_with_another_result() {
         lossy.seek_time(Time(second * 1_000_000));
         lossy.act(lossy.input_of(action).unwrap()).unwrap();
     }
-    let mut crdt = Session::play_script(&lossy.script_with_setting("policy", 3).unwrap()).unwrap();
-    crdt.repeat_actions(lossy.learner_actions());
+    let mut crdt = Session::play_script(&lossy.script()).unwrap();
+    crdt.replay_with("policy", 3).unwrap();
     let [before, after] = [lossy, crdt].map(|mut session| {
         session.seek_time(Time(8_000_000));
         let inputs: Vec<_> = session.inputs().map(|it| (it.time, it.input.clone())).collect();

@@ -269,7 +269,7 @@ impl Student {
             self.page.click("radio:As printed…");
         }
 
-        self.activate_control("Restart with these settings");
+        self.activate_control("Replay with these settings");
         self.wait_for_text("as printed");
     }
 

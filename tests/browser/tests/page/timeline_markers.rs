@@ -80,7 +80,7 @@ fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
     page.click("Dismiss");
     page.choose_menu_item("Options", "All settings");
     page.set_value("Heartbeat interval…", "0,04 s");
-    page.click("Restart with these settings");
+    page.click("Replay with these settings");
     page.wait_until("the other set-up", "location.hash.includes('heartbeat_ms=40')");
 }
 
