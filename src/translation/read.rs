@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use faultline_encoding::decode_text;
 use faultline_language::{Catalogue, fingerprint, pieces, placeholders};
 use ferrocat_po::{PoFile, PoItem};
 
@@ -125,7 +124,11 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, Problem> {
         return Err(problem(1, "The file is larger than 5 MB. Split it into several files."));
     }
 
-    Ok(decode_text(bytes).replace("\r\n", "\n").replace('\r', "\n"))
+    let text = encoding_rs::UTF_8.decode(bytes).0.replace("\r\n", "\n").replace('\r', "\n");
+    if let Some((line, _)) = numbered_lines(&text).find(|(_, line)| line.contains('\u{fffd}')) {
+        return Err(problem(line, "This is not UTF-8 text. Save the PO file as UTF-8."));
+    }
+    Ok(text)
 }
 
 pub(crate) fn parse(text: &str) -> Result<PoFile, Problem> {

@@ -84,7 +84,7 @@ fn only_ui_and_top_level_crates_depend_on_web_crates() {
 fn xtask_does_not_depend_on_the_library() {
     let needs = dependencies_of("xtask", true);
     let own: Vec<_> = needs.iter().filter_map(|name| name.strip_prefix("faultline")).collect();
-    assert_eq!(own, ["-build", "-encoding", "-language", "-rulebook", "-server", "-translation"]);
+    assert_eq!(own, ["-build", "-language", "-rulebook", "-server", "-translation"]);
 }
 
 #[test]
