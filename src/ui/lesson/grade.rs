@@ -360,7 +360,8 @@ impl GradingView {
                 { grades_table(&self.rows, &self.grading.times()) }
                 <GradebookForm
                     times={self.grading.times()}
-                    graded={(done == of && mismatch.is_none()).then(|| Shared::new((self.rows.clone(), class.cloned())))}
+                    graded={(done == of && mismatch.is_none())
+                        .then(|| Shared::new((self.rows.clone(), class.cloned())))}
                 />
                 { missed_questions(&self.rows) }
                 <p class="soft small">

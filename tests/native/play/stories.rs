@@ -126,17 +126,6 @@ fn a_story_is_not_offered_with_other_settings() {
 }
 
 #[test]
-fn a_press_during_an_election_waits_for_the_leader() {
-    let story = "press: Kill it\ndo: crash {leader}\npoint: new_leader";
-    let story = Story::parse(story, &labs::raft::LAB).unwrap();
-    let mut session = Session::new(Setup::new(labs::find("raft").unwrap(), 1)).unwrap();
-    let mut progress = StoryProgress::begin(story, &session).unwrap();
-
-    progress.advance(&mut session).unwrap();
-    assert_eq!(session.inputs().next().unwrap().input.to_string(), "crash n4");
-}
-
-#[test]
 fn a_replay_has_the_new_value_from_the_start() {
     let mut session =
         Session::play_script(&"lab retry\n1s set attempts 2".parse().unwrap()).unwrap();

@@ -224,7 +224,7 @@ static BULLY_RAFT: Pair = Pair {
             ),
         },
     ],
-    source: msg!("the course, “Runs: Bully vs Raft”"),
+    source: msg!("the course, “Comparison: Bully vs Raft”"),
 };
 
 static SAGA_COMMIT: Pair = Pair {

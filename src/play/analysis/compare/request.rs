@@ -1,4 +1,4 @@
-//! Runs requests, parsed from a URL or built from a session or the learner's choices.
+//! Comparison requests, parsed from a URL or built from a session or the learner's choices.
 //!
 //! ```text
 //! raft?a=SCRIPT&b=SCRIPT                         complete scripts of forked runs

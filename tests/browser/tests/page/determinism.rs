@@ -14,7 +14,7 @@ fn native_and_browser_digests_match_for_every_lab() {
 
     let text = page.text_of("#selftest-result");
     let browser: Vec<serde_json::Value> = serde_json::from_str(&text).expect("a JSON list");
-    assert_eq!(browser.len() as u64, selftest::RUNS);
+    assert_eq!(browser.len() as u64, selftest::runs(labs::LISTING.len()));
 
     let mut steps = 0;
     for (n, there) in browser.iter().enumerate() {
@@ -26,5 +26,5 @@ fn native_and_browser_digests_match_for_every_lab() {
     }
 
     // Require enough steps, because the digests of empty runs would match trivially.
-    assert!(steps > 100 * selftest::RUNS, "{steps}");
+    assert!(steps > 100 * selftest::runs(labs::LISTING.len()), "{steps}");
 }

@@ -48,7 +48,7 @@ fn a_talk_opens_paused_and_keeps_its_text_and_picture_in_place() {
 /// Returns the sentence of each stop of Raft's story.
 pub fn raft_sentences() -> Vec<String> {
     let slides = faultline_diagrams::slides::story_series(faultline::labs::find("raft").unwrap());
-    slides.unwrap().iter().map(|it| it.headline().text.clone()).collect()
+    slides.unwrap().iter().map(|it| it.headline().sentence.text.clone()).collect()
 }
 
 #[test]

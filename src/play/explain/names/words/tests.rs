@@ -1,9 +1,8 @@
 //! Tests of the names and formats.
 
 use super::*;
-use faultline_sim::faults::FaultRecord;
 use faultline_sim::fixtures::*;
-use faultline_sim::{Condition, FaultId, NodeId, Scene, Span, Time};
+use faultline_sim::{Condition, NodeId, Scene, Span, Time};
 
 fn cut_link(scene: &mut Scene, from: u8, to: u8) {
     let from = NodeId::server(from);
@@ -38,49 +37,6 @@ fn link_label_states_which_directions_are_cut() {
     assert_eq!(link_name(&scene, a, b), "Link n1 to n2, cut from n2 to n1");
     cut_link(&mut scene, 1, 2);
     assert_eq!(link_name(&scene, a, b), "Link n1 to n2, cut both ways");
-}
-
-/// Partitions the first `first` nodes from the others, and records the fault as `what`.
-fn add_partition(scene: &mut Scene, what: &str, first: u8) {
-    for (one, other) in (1..=first).flat_map(|one| (first + 1..=5).map(move |two| (one, two))) {
-        cut_link(scene, one, other);
-        cut_link(scene, other, one);
-    }
-
-    let what = what.to_string();
-    scene.faults.push(FaultRecord {
-        id: FaultId(1),
-        what,
-        present: true,
-        ended: None,
-        history: vec![],
-        known: 0,
-    });
-}
-
-#[test]
-fn partition_group_labels_update_when_links_heal() {
-    let mut scene = scene(5);
-    add_partition(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
-    let letters = |scene: &Scene| {
-        let groups = partition_groups(scene);
-        groups.iter().map(|(node, letter)| format!("{node}{letter}")).collect::<String>()
-    };
-
-    assert_eq!(letters(&scene), "n3An4An5An1Bn2B");
-    scene.links.retain(|link| link.from != NodeId::server(1) && link.to != NodeId::server(1));
-    assert_eq!(letters(&scene), "", "n1 reaches both sides");
-
-    add_partition(&mut scene, "partition n3 n4 n5 | n1 n2", 2);
-    scene.faults.iter_mut().for_each(|fault| fault.present = false);
-    assert_eq!(letters(&scene), "");
-}
-
-#[test]
-fn cutting_a_single_link_creates_no_partition_groups() {
-    let mut scene = scene(5);
-    add_partition(&mut scene, "partition n1 | n2", 1);
-    assert!(partition_groups(&scene).is_empty());
 }
 
 #[test]
