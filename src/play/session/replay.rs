@@ -1,6 +1,6 @@
 //! Plays a run's actions again, at the same times, with another setup.
 
-use faultline_kit::Setup;
+use faultline_kit::{Setup, run_until};
 use faultline_sim::{Input, NodeId, tr};
 
 use super::history::Recorded;
@@ -81,7 +81,10 @@ impl Session {
     }
 
     fn node_ids(&self) -> Vec<NodeId> {
-        self.run().outline().nodes.iter().map(|node| node.id).collect()
+        // A scene lists only the nodes that have started.
+        let mut run = self.run().snapshot();
+        run_until(&mut *run, self.clock());
+        run.outline().nodes.iter().map(|node| node.id).collect()
     }
 
     /// Returns what a replay repeats. A scenario that waits for conditions is followed again, unless the learner has
