@@ -110,6 +110,14 @@ pub(crate) fn term_label(node: &SceneNode) -> Option<String> {
     if has_term { badge_text(node) } else { None }
 }
 
+/// Returns the term of a follower, whose caption has no room for it.
+pub(crate) fn follower_term(node: &SceneNode) -> Option<&Value> {
+    let has_term = node.view.badge == "term"
+        && node.condition != Condition::Down
+        && node.view.look == Look::Follower;
+    node.view.fields.iter().find(|field| has_term && field.name == "term").map(|field| &field.value)
+}
+
 /// Returns the texts for a caption of one line. The node's shape shows its role, so the line is for the lab's caption.
 fn only_line_alternatives(node: &SceneNode, caption: &NodeCaption) -> (Vec<String>, Paint) {
     let paint = if caption.is_trouble { Paint::BadInk } else { Paint::Ink };

@@ -1,4 +1,4 @@
-//! The appearance of one node in the ring. The page renders it, and the tests of a lab's picture read it.
+//! The appearance of one node in the ring.
 
 use faultline_kit::Lab;
 use faultline_play::explain::names::words::SceneExt;

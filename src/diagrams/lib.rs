@@ -5,7 +5,7 @@
 //!
 //! | item | draws |
 //! |---|---|
-//! | [`Ring`] | the nodes of a lab that has no picture of its own |
+//! | [`Ring`], [`ring_picture`] | the nodes of a lab that has no picture of its own |
 //! | [`Diagram`], [`sequence`] | messages over time |
 //! | [`Chart`] | panels with axes |
 //! | [`svg`], [`slides`], [`worksheet`] | exports for slides and paper |
@@ -38,12 +38,14 @@ pub mod disc;
 mod legend;
 mod link_labels;
 pub mod logs;
+pub mod marks;
 pub mod moves;
 mod panel_summary;
 mod pills;
 pub mod qr;
 mod reader;
 mod ring;
+pub mod ring_picture;
 pub mod sequence;
 pub mod slides;
 pub mod svg;
@@ -74,7 +76,6 @@ pub use ring::{
 };
 pub(crate) use traffic::label_of_node;
 pub use traffic::{
-    Amount, FlightPath, Flow, LABEL_FONT_SIZE, Label, SingleMessage, Traffic, arrival_label,
-    label_at, label_rect, loss_label_and_fraction, loss_position, stage_label, streams, tag,
-    traffic,
+    Amount, FlightPath, Flow, LABEL_FONT_SIZE, Label, SingleMessage, Traffic, label_rect,
+    stage_label, streams, tag, traffic,
 };

@@ -98,7 +98,7 @@ impl Ring {
     }
 
     /// Like [`Ring::from_scene`] at the default text size. Even a narrow stage has room for the logs.
-    pub(crate) fn with_logs(scene: &Scene, size: (f64, f64)) -> Ring {
+    pub fn with_logs(scene: &Scene, size: (f64, f64)) -> Ring {
         let structure = LayoutStructure { keeps_logs: true, ..LayoutStructure::from_scene(scene) };
         arrangement::best_layout(&structure, size, 1.0)
     }

@@ -11,7 +11,7 @@ use faultline_sim::language::translate;
 use faultline_sim::view::Envelope;
 use faultline_sim::{Cause, MessageLabel, NodeId, Scene, Step, StepIndex, Time, Topic, tr, trn};
 
-use crate::loss_label_and_fraction;
+use crate::traffic::loss_label_and_fraction;
 
 /// Minimum number of consecutive routine rounds that are folded into one row.
 const MIN_ROUNDS_TO_FOLD: usize = 3;

@@ -62,9 +62,10 @@ pub struct SingleMessage {
     pub is_reply: bool,
     /// The start and the end of the message's path.
     pub way: (Point, Point),
-    /// The status shown next to the message, such as `dropped`. A message that is about to be lost at random shows no
-    /// status.
-    pub fate: Option<&'static str>,
+    /// The message's position at each time.
+    pub path: FlightPath,
+    /// What becomes of the message. One that a slow node has not handled yet is waiting.
+    pub outcome: DeliveryOutcome,
     /// A note next to the message, if it has one and there is space.
     pub label: Option<Label>,
 }
@@ -73,7 +74,7 @@ impl SingleMessage {
     /// Returns whether a line joins the message to its sender. A waiting message has none, because its sender may have
     /// crashed or been cut off since it arrived.
     pub fn has_trail(&self) -> bool {
-        self.fate != visible_status(DeliveryOutcome::Waiting)
+        self.outcome != DeliveryOutcome::Waiting
     }
 }
 
@@ -218,30 +219,46 @@ pub fn traffic(
             continue;
         }
 
-        let MessageLabel { text, topic, is_reply } = stage_label(message, ring);
-        let at = FlightPath::in_scene(flight, ring, scene).position_at(scene.time, false);
-        let room = label_rect(at, &text, ring.unit);
-        let way = message_path(ring, message.from, message.to);
+        let label = stage_label(message, ring);
+        let MessageLabel { topic, is_reply, .. } = label;
         let is_wanted = !in_flow && topic != Topic::Routine && labelled < LABELLED_MESSAGES_MAX;
-        let has_words = is_chosen
-            || is_wanted
-                && is_unobstructed(&room, ring, &taken)
-                && !(moving && will_cover_another_node(flight, &text, ring, scene.time));
+        let fits = |(text, path): &(&str, FlightPath)| {
+            let room = label_rect(path.position_at(scene.time, false), text, ring.unit);
+            is_chosen
+                || is_unobstructed(&room, ring, &taken)
+                    && !(moving && will_cover_another_node(flight, text, ring, scene.time))
+        };
+        let texts = label.texts().filter(|_| is_chosen || is_wanted);
+        let (tag, path) = texts
+            .map(|text| (text, FlightPath::in_scene(flight, text, ring, scene)))
+            .find(fits)
+            .unwrap_or_else(|| ("", FlightPath::in_scene(flight, &label.text, ring, scene)));
 
-        if has_words {
-            taken.push(room);
+        let at = path.position_at(scene.time, false);
+        if !tag.is_empty() {
+            taken.push(label_rect(at, tag, ring.unit));
             labelled += 1;
         }
 
-        let fate = visible_status(if is_queued { DeliveryOutcome::Waiting } else { flight.fate });
-        let note = fate.map(str::to_string).or_else(|| is_chosen.then(|| format_kind(message)));
-        let label =
-            if !in_flow { note.and_then(|note| place_label(ring, at, note, &taken)) } else { None };
+        // A message in the lab's plain words also gets the name that textbooks use.
+        let has_plain_words = !tag.is_empty() && message.label.is_some() && !ring.protocol_names;
+        let outcome = if is_queued { DeliveryOutcome::Waiting } else { flight.fate };
+        let note = visible_status(outcome)
+            .map(str::to_string)
+            .or_else(|| (is_chosen || has_plain_words).then(|| format_kind(message)));
+        let label = note.filter(|_| !in_flow).and_then(|note| place_label(ring, at, note, &taken));
         taken.extend(label.iter().map(|(_, rect)| *rect));
 
-        let tag = if has_words { text.into() } else { String::new() };
-        let label = label.map(|(it, _)| it);
-        singles.push(SingleMessage { id: message.id, tag, topic, is_reply, way, fate, label });
+        singles.push(SingleMessage {
+            id: message.id,
+            tag: tag.into(),
+            topic,
+            is_reply,
+            way: message_path(ring, message.from, message.to),
+            path,
+            outcome,
+            label: label.map(|(it, _)| it),
+        });
     }
     // Draw labels on top of dots.
     singles.sort_by_key(|single| (!single.tag.is_empty(), single.id));
@@ -261,7 +278,7 @@ fn is_unobstructed(label: &Rect, ring: &Ring, taken: &[Rect]) -> bool {
 fn will_cover_another_node(flight: &Flight, text: &str, ring: &Ring, now: Time) -> bool {
     const SAMPLES: u32 = 16;
     let message = &flight.message;
-    let path = FlightPath::new(flight, ring);
+    let path = FlightPath::new(flight, text, ring);
     let start = path.position_at(now, false);
     let end = path.position_at(message.arrives_at, false);
 
@@ -286,14 +303,14 @@ fn covers(label: &Rect, seat: &Seat, ring: &Ring) -> bool {
 pub fn stage_label(message: &Envelope, ring: &Ring) -> MessageLabel {
     let label = labels::message_label(message);
     if ring.protocol_names {
-        MessageLabel { text: format_kind(message).into(), ..label }
+        MessageLabel { text: format_kind(message).into(), long_text: None, ..label }
     } else {
         label
     }
 }
 
 /// Returns the label of a message that is read `now`. It includes the age of a message that has waited for long.
-pub fn arrival_label(message: &Envelope, ring: &Ring, now: Time) -> String {
+pub(crate) fn arrival_label(message: &Envelope, ring: &Ring, now: Time) -> String {
     let label = stage_label(message, ring).text;
     let age = now.since(message.sent_at);
     if age < Span::from_ms(500) {
@@ -343,7 +360,7 @@ fn most_common_kind(kinds: impl Iterator<Item = &'static str>) -> &'static str {
 
 /// Places a text above or below a point on a link. Returns `None` if it would cover a node, a caption or a `taken`
 /// area.
-pub fn label_at(ring: &Ring, at: Point, text: String, taken: &[Rect]) -> Option<Label> {
+pub(crate) fn label_at(ring: &Ring, at: Point, text: String, taken: &[Rect]) -> Option<Label> {
     place_label(ring, at, text, taken).map(|(label, _)| label)
 }
 
@@ -385,7 +402,7 @@ pub(super) fn place_label(
 }
 
 /// The precomputed path of one message, which makes each animation frame cheap.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct FlightPath {
     endpoints: (Point, Point),
     send_and_arrival_times: (Time, Time),
@@ -396,12 +413,12 @@ pub struct FlightPath {
 }
 
 impl FlightPath {
-    /// Computes the path of a message on this ring.
-    pub fn new(flight: &Flight, ring: &Ring) -> FlightPath {
+    /// Computes the path of a message with this label.
+    fn new(flight: &Flight, text: &str, ring: &Ring) -> FlightPath {
         let message = &flight.message;
         let way = message_path(ring, message.from, message.to);
         let label = stage_label(message, ring);
-        let room = label_rect(Point { x: 0.0, y: 0.0 }, &label.text, ring.unit);
+        let room = label_rect(Point { x: 0.0, y: 0.0 }, text, ring.unit);
         let across = (way.1.x - way.0.x).abs().max(1.0);
         let down = (way.1.y - way.0.y).abs().max(1.0);
         let inset = Some((room.right / across).min(room.bottom / down));
@@ -424,8 +441,8 @@ impl FlightPath {
     }
 
     /// Like [`FlightPath::new`], but a message that waits at a slow node or in the manual network stands still.
-    pub fn in_scene(flight: &Flight, ring: &Ring, scene: &Scene) -> FlightPath {
-        let mut path = FlightPath::new(flight, ring);
+    fn in_scene(flight: &Flight, text: &str, ring: &Ring, scene: &Scene) -> FlightPath {
+        let mut path = FlightPath::new(flight, text, ring);
         path.is_waiting = is_queued(scene, flight);
         if let Some(place) = scene.waiting_place(&flight.message) {
             path.path_fraction_range = (place, place);
@@ -457,7 +474,7 @@ impl FlightPath {
 pub(crate) const ARRIVED_AT: f64 = 0.97;
 
 /// Returns the position of the cross for a lost message, or `None` if this cause is not a loss.
-pub fn loss_position(cause: &Cause, ring: &Ring) -> Option<Point> {
+pub(crate) fn loss_position(cause: &Cause, ring: &Ring) -> Option<Point> {
     let Cause::Undelivered { message, why } = cause else { return None };
     let share = if *why == Loss::Cut {
         ring.path_fraction_at_cut(message.from, message.to)
@@ -469,7 +486,7 @@ pub fn loss_position(cause: &Cause, ring: &Ring) -> Option<Point> {
 }
 
 /// Returns the label for a kind of loss, and the fraction of the path at which the message ends.
-pub fn loss_label_and_fraction(why: Loss) -> (&'static str, f64) {
+pub(crate) fn loss_label_and_fraction(why: Loss) -> (&'static str, f64) {
     match why {
         Loss::Lost => (tr!("lost"), PATH_FRACTION_WHEN_LOST),
         Loss::Cut => (tr!("cut off"), PATH_FRACTION_WHEN_CUT),
@@ -498,6 +515,14 @@ mod tests {
             arrives_at: Time(1_260_000),
         };
         Flight { message, fate }
+    }
+
+    #[test]
+    fn the_arrow_of_a_message_that_has_waited_has_its_age() {
+        let (scene, ring) = scene_with_messages(&[(1, 2, 1)]);
+        let message = &scene.messages[0].message;
+        let label = |ms| arrival_label(message, &ring, message.sent_at + Span::from_ms(ms));
+        assert_eq!([label(20), label(600)], ["Vote for me?", "Vote for me? (sent 600 ms ago)"]);
     }
 
     fn scene_with_messages(per_link: &[(u8, u8, u64)]) -> (Scene, Ring) {
@@ -565,8 +590,7 @@ mod tests {
             assert_eq!(singles.len(), all.len());
 
             let room = |single: &SingleMessage| {
-                let at = FlightPath::new(&scene.messages[single.id.0 as usize], &ring)
-                    .position_at(scene.time, false);
+                let at = single.path.position_at(scene.time, false);
                 label_rect(at, &single.tag, 1.0)
             };
             let rooms: Vec<Rect> =
@@ -588,8 +612,8 @@ mod tests {
             !traffic(&scene, ring, None, moving, None, &[]).singles[0].tag.is_empty()
         };
         assert!(is_labelled(&ring, true));
-        ring.seats[4].at =
-            FlightPath::new(&scene.messages[0], &ring).position_at(Time(1_260_000), false);
+        ring.seats[4].at = FlightPath::new(&scene.messages[0], "Vote for me?", &ring)
+            .position_at(Time(1_260_000), false);
         assert!(!is_labelled(&ring, true));
         assert!(is_labelled(&ring, false), "while paused, only the current position counts");
     }
@@ -612,7 +636,7 @@ mod tests {
         let (_, ring) = scene_with_messages(&[]);
         let way = message_path(&ring, NodeId::server(1), NodeId::server(3));
         let share = |fate| {
-            let at = FlightPath::new(&vote_request_in_flight(0, 1, 3, fate), &ring)
+            let at = FlightPath::new(&vote_request_in_flight(0, 1, 3, fate), "Vote for me?", &ring)
                 .position_at(Time(1_260_000), false);
             (way.0.distance(at) / way.0.distance(way.1) * 100.0).round() as u64
         };

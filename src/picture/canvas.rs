@@ -163,6 +163,7 @@ impl<'a> Canvas<'a> {
                     bold,
                     paint,
                     anchor,
+                    has_halo: false,
                 },
             );
             self.text_areas.extend(self.marks.last().map(Mark::area));

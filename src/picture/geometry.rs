@@ -164,6 +164,19 @@ pub fn offset_sideways(at: Point, (from, to): (Point, Point), by: f64) -> Point 
     Point { x: at.x + (from.y - to.y) * share, y: at.y + (to.x - from.x) * share }
 }
 
+/// Returns the share of the line `(start, end)` that lies before the point at which another line crosses it, if it does.
+pub fn crossing_share((start, end): (Point, Point), (from, to): (Point, Point)) -> Option<f64> {
+    let side =
+        |a: Point, b: Point, at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
+    let before = side(from, to, start);
+    let after = side(from, to, end);
+
+    // A point on the other line belongs to one side, so a path that crosses at one of its corners crosses once.
+    let crosses = (before < 0.0) != (after < 0.0)
+        && (side(start, end, from) < 0.0) != (side(start, end, to) < 0.0);
+    crosses.then(|| before / (before - after))
+}
+
 /// Returns the corners of a zigzag line between two points.
 pub fn zigzag(from: Point, to: Point, amplitude: f64) -> Vec<Point> {
     let count = (from.distance(to) / (amplitude * 4.0)).round().max(3.0) as usize;

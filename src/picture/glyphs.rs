@@ -29,6 +29,10 @@ pub enum Glyph {
     Crack,
     /// A drop of liquid, for requests that flow into a tank.
     Drop,
+    /// A snail, for a slow node.
+    Snail,
+    /// A clock, for a node whose clock is skewed.
+    Clock,
 }
 
 impl Glyph {
@@ -48,6 +52,8 @@ impl Glyph {
             Glyph::Question => ("M-4.6-4A4.6 4.6 0 1 1 1.8.2C.6.8 0 1.6 0 2.8M0 8v.1", 3.0),
             Glyph::Crack => ("M1-9-3.5-3.5 3.5 3-1 9", 3.0),
             Glyph::Drop => ("M0-11C4-5 7-2 7 2a7 7 0 0 1-14 0C-7-2-4-5 0-11z", 0.0),
+            Glyph::Snail => ("M-3 8A7 7 0 1 1 4 1C4 5-3 5-3 1M-10 8H4a6 6 0 0 0 6-6V-6", 2.6),
+            Glyph::Clock => ("M0-9.5a9.5 9.5 0 1 0 .01 0M0-5V0l4 2.5", 2.8),
             Glyph::Emblem(Emblem::Person) => (
                 "M0-11.2a5.3 5.3 0 1 0 .01 0zM-9 10a9 8.5 0 0 1 18 0q0 1.5-1.5 1.5h-15Q-9 11.5-9 10z",
                 0.0,

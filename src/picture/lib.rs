@@ -67,7 +67,7 @@ pub mod text_metrics;
 pub use faultline_sim::stage::{ClickAction, Drawing, Emblem, Key, Look, Request, Sign, Tone};
 pub use fit::{fit_to_area, height_range, picture};
 pub use fitting::Fitting;
-pub use geometry::{Point, Rect, offset_sideways, xy, xywh, zigzag};
+pub use geometry::{Point, Rect, crossing_share, offset_sideways, xy, xywh, zigzag};
 pub use glyphs::Glyph;
 pub use layout::Layout;
 pub use mark::{

@@ -28,17 +28,30 @@ pub struct Picture {
     pub zoom: f64,
     /// The area of each part that has a key.
     pub areas: Vec<(Key, Rect)>,
+    /// The connections that a click selects. A link can have several paths.
+    pub links: Vec<DrawnLink>,
     pub(crate) is_upright: bool,
-    pub(crate) links: Vec<DrawnLink>,
 }
 
 /// The nodes at the ends of a link, and a path along which it is drawn.
 pub type DrawnLink = ((NodeId, NodeId), Vec<Point>);
 
 impl Picture {
-    /// Returns the connections that a click selects. A link can have several paths.
-    pub fn links(&self) -> &[DrawnLink] {
-        &self.links
+    /// Returns an empty picture that fills an area of this size.
+    pub fn blank(room @ (width, height): (f64, f64)) -> Picture {
+        Picture {
+            width,
+            height,
+            marks: Vec::new(),
+            touches: Vec::new(),
+            room,
+            grain: PictureScale { dot: SLOT_SIZE, flat: width / height },
+            needed_height: height,
+            zoom: 1.0,
+            areas: Vec::new(),
+            links: Vec::new(),
+            is_upright: false,
+        }
     }
 }
 
@@ -71,7 +84,8 @@ pub struct Target {
 }
 
 impl Target {
-    pub(crate) fn new(key: Key, area: Rect, action: &ClickAction, words: String) -> Target {
+    /// Returns a target without smaller areas inside it.
+    pub fn new(key: Key, area: Rect, action: &ClickAction, words: String) -> Target {
         Target { key, area, action: action.clone(), words, within: Vec::new() }
     }
 
@@ -117,6 +131,8 @@ pub enum MarkShape {
         paint: Paint,
         /// The horizontal alignment relative to the mark's position.
         anchor: Anchor,
+        /// Whether an outline in the background's colour keeps the text legible over lines.
+        has_halo: bool,
     },
     /// A round badge.
     Sign {

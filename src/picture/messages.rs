@@ -113,17 +113,16 @@ impl Canvas<'_> {
         let label = message.label.as_ref().filter(|label| {
             may_have_label && label.topic != Topic::Routine && labels < LABELLED_MESSAGES_MAX
         });
-        let pill = label.map(|label| {
-            let text = label.text.to_string();
-            match label.topic {
+        let pills = label.into_iter().flat_map(|label| {
+            label.texts().map(String::from).map(move |text| match label.topic {
                 _ if is_queued => (tr!("Unread: {message}", message = text), (Tone::Quiet, false)),
                 _ if is_doomed => (text, (Tone::Bad, true)),
                 Topic::Election => (text, (Tone::Doubt, label.is_reply)),
                 Topic::Work | Topic::Routine => (text, (Tone::Special, label.is_reply)),
-            }
+            })
         });
 
-        let pill = pill.filter(|(text, _)| {
+        let pill = pills.into_iter().find(|(text, _)| {
             let area = self.pill_area(at, text, !is_queued);
             let hides_cut =
                 self.cut_marks.iter().any(|cut| Rect::around(*cut, 6.0).overlaps(&area));

@@ -15,6 +15,8 @@ pub enum Paint {
     Ground,
     /// The background of cards and nodes.
     Surface,
+    /// The background of a node in the ring.
+    Node,
     /// Recessed areas, such as tracks and trays.
     Sunken,
     /// Ordinary outlines.
@@ -29,7 +31,9 @@ pub enum Paint {
     OnBright,
     /// A pale blue fill.
     PaleBlue,
-    /// A light blue for timer arcs, and for message flows on slides.
+    /// Blue lines that recede: timer arcs and routine messages.
+    BlueLine,
+    /// A light blue, for flows of messages.
     Special,
     /// Green bars, for success.
     Good,
@@ -68,6 +72,7 @@ impl Paint {
             Paint::Soft => "var(--ink-soft,#565b67)",
             Paint::Ground => "var(--ground,#f8f7f4)",
             Paint::Surface => "var(--surface,#fff)",
+            Paint::Node => "var(--node-body,#fff)",
             Paint::Sunken | Paint::Gone => "var(--sunken,#efede8)",
             Paint::Line => "var(--edge,#828792)",
             Paint::Wire => "var(--wire,#d3d1ca)",
@@ -75,6 +80,7 @@ impl Paint {
             Paint::OnBlue => "var(--on-solid,#fff)",
             Paint::OnBright => "var(--on-doubt,#171a21)",
             Paint::PaleBlue => "var(--work-soft,#e4ebfe)",
+            Paint::BlueLine => "var(--work-line,#6d89dc)",
             Paint::Special => "var(--work-bright,#a9bdf7)",
             Paint::Good => "var(--good-bar,#2f9f78)",
             Paint::GoodInk => "var(--good,#07734f)",

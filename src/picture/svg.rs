@@ -135,7 +135,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                 ),
             );
         }
-        MarkShape::Text { text, fitting, size, bold, paint, anchor } => {
+        MarkShape::Text { text, fitting, size, bold, paint, anchor, has_halo } => {
             let anchor = match anchor {
                 Anchor::Start => "start",
                 Anchor::Middle => "middle",
@@ -152,6 +152,15 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
                 ),
             );
 
+            if *has_halo {
+                let ground = Paint::Ground.css();
+                append(
+                    svg,
+                    format_args!(
+                        " paint-order=\"stroke\" stroke=\"{ground}\" stroke-width=\"4\" {ROUND_STROKE_ATTRIBUTES}"
+                    ),
+                );
+            }
             finish_text(svg, x, text, fitting);
         }
         MarkShape::Line { through, paint, thick, dashed, arrow } => {
@@ -302,6 +311,7 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
             bold: true,
             paint: Paint::OnBlue,
             anchor: Anchor::Middle,
+            has_halo: false,
         };
 
         let at = crate::Point { x: cx, y: cy + font * 0.36 };
@@ -354,15 +364,21 @@ fn write_glyph(svg: &mut String, (x, y): (f64, f64), size: f64, glyph: Glyph, pa
 
 const ROUND_STROKE_ATTRIBUTES: &str = "stroke-linecap=\"round\" stroke-linejoin=\"round\"";
 
-fn write_outline(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
-    svg.push_str("<path d=\"");
+/// Appends the path data of an outline at this position.
+pub fn outline_path(svg: &mut String, (x, y): (f64, f64), it: &Outline) {
     for (index, point) in it.points.iter().enumerate() {
         let command = if index == 0 { 'M' } else { 'L' };
         append(svg, format_args!("{command}{:.1} {:.1}", x + point.x, y + point.y));
     }
+    if it.fill != Paint::None {
+        svg.push('z');
+    }
+}
 
-    let end = if it.fill == Paint::None { "" } else { "z" };
-    append(svg, format_args!("{end}\" fill=\"{}\"", it.fill.css()));
+fn write_outline(svg: &mut String, at: (f64, f64), it: &Outline) {
+    svg.push_str("<path d=\"");
+    outline_path(svg, at, it);
+    append(svg, format_args!("\" fill=\"{}\"", it.fill.css()));
     if it.edge != Paint::None {
         append(
             svg,

@@ -3,13 +3,12 @@
 use std::any::Any;
 
 use faultline_course::lesson::Spotlight;
+use faultline_diagrams::ring_picture::any_picture;
 use faultline_kit::Lab;
-use faultline_picture::{Mark, MarkShape, Picture, Rect, Subject, fit_to_area, subject_of};
+use faultline_picture::{Mark, MarkShape, Picture, Rect, Subject, subject_of};
 use faultline_play::{STEPS_PER_MOVE_MAX, Script, Session};
 use faultline_sim::stage::{Key, Sign};
 use faultline_sim::{NodeId, Scene};
-
-use crate::ring_marks;
 
 /// The last scene of a script, and its picture on a desktop screen.
 pub struct Drawn {
@@ -44,14 +43,8 @@ impl Drawn {
     }
 
     fn new(lab: &Lab, scene: Scene, size: (f64, f64)) -> Drawn {
-        if scene.has_picture() {
-            let Picture { marks, areas, .. } = fit_to_area(lab, &scene, None, size);
-            return Drawn { scene, marks, areas };
-        }
-
-        let ring = ring_marks::ring(&scene, size);
-        let marks = ring_marks::marks(lab, &scene, &ring);
-        Drawn { scene, marks, areas: ring_marks::areas(&ring) }
+        let Picture { marks, areas, .. } = any_picture(lab, &scene, size);
+        Drawn { scene, marks, areas }
     }
 
     /// Returns whether the page has something to highlight for a spotlight with this one target.

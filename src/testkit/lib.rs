@@ -34,7 +34,6 @@ pub mod pictures;
 pub mod played_script;
 pub mod random_runs;
 pub mod ranges;
-mod ring_marks;
 pub mod setups;
 pub mod story;
 pub mod verdicts;

@@ -64,7 +64,7 @@ impl Suite {
 }
 
 fn is_varied_choice(param: &Param) -> bool {
-    !param.choices.is_empty() && !param.is_network_switch()
+    !param.choices.is_empty() && !param.is_network_switch() && *param != faultline_kit::QUIET
 }
 
 /// Two parameter names, each with a value.

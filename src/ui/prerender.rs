@@ -7,9 +7,9 @@
 use yew::LocalServerRenderer;
 use yew::prelude::{Callback, Html, Properties, component, html};
 
-use faultline_diagrams::slides;
+use faultline_diagrams::ring_picture::any_picture;
 use faultline_kit::{Lab, catalogue};
-use faultline_picture::{Paint, fit_to_area, svg};
+use faultline_picture::svg;
 use faultline_play::explain::headline::CheckedHeadline;
 use faultline_play::story::Story;
 use faultline_sim::Scene;
@@ -32,15 +32,6 @@ const STAGE_SIZES_WITH_DESIGN_PANEL: SizesPerLayout =
 const STAGE_SIZES_WITH_CODE_EDITOR: SizesPerLayout =
     [(656.0, 554.0), (464.0, 438.0), (358.0, 475.0)];
 const DEMO_STAGE_SIZES: SizesPerLayout = [(687.0, 448.0), (494.0, 376.0), (350.0, 328.0)];
-
-/// The colours that a picture of a ring may contain.
-const RING_PAINTS: [Paint; 21] = {
-    use Paint::*;
-    [
-        Ink, Soft, Ground, Surface, Sunken, Line, Wire, Blue, PaleBlue, Special, Good, GoodInk,
-        PaleGood, Bad, BadInk, PaleBad, Doubt, DoubtInk, DoubtLine, Lit, Seen,
-    ]
-};
 
 /// Returns the front page as a new visitor sees it, before its demo has loaded.
 pub fn front_page() -> String {
@@ -133,26 +124,13 @@ fn render_static_stage(scene: &Scene, sizes: SizesPerLayout) -> Html {
 
 /// Returns the SVG elements of a stage of this size, in the colours of the page's theme.
 fn stage_svg_elements(scene: &Scene, width: f64, height: f64) -> String {
-    if !scene.has_picture() {
-        return with_theme_colours(&slides::stage_elements(scene, width, height));
-    }
-
-    let picture = fit_to_area(&faultline_kit::Lab::EMPTY, scene, None, (width, height));
+    let picture = any_picture(&Lab::EMPTY, scene, (width, height));
     let zoom = picture.zoom.min(width / picture.width).min(height / picture.height);
     let left = (width - picture.width * zoom) / 2.0;
     let top = (height - picture.height * zoom) / 2.0;
     let mut elements = format!("<g transform=\"translate({left:.1} {top:.1}) scale({zoom:.3})\">");
     picture.marks.iter().for_each(|mark| svg::mark(&mut elements, mark));
     elements + "</g>"
-}
-
-/// Replaces the literal colours of a slide with the theme's variables.
-fn with_theme_colours(elements: &str) -> String {
-    let elements = elements.replace("\"#ffffff\"", "\"#fff\"");
-    RING_PAINTS.map(Paint::css).into_iter().fold(elements, |elements, variable| {
-        let colour = variable.trim_end_matches(')').rsplit(',').next().unwrap_or(variable);
-        elements.replace(&format!("\"{colour}\""), &format!("\"{variable}\""))
-    })
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,10 +1,10 @@
 //! The sides of a partition, each drawn as a separate region.
 
-use faultline_play::explain::names::words::SceneExt;
+use faultline_kit::scene::{SceneExt, connected_groups};
 use faultline_sim::{NodeId, Scene, tr};
 
 use super::{Point, Rect, Ring, message_path};
-use faultline_picture::text_metrics;
+use faultline_picture::{crossing_share, text_metrics};
 
 /// Maximum number of regions. If a partition has more sides than this, no regions are drawn and each cut link is marked
 /// instead.
@@ -38,21 +38,11 @@ pub(super) fn partition_sides(
     members: &[NodeId],
     clients: &[NodeId],
 ) -> Vec<Vec<NodeId>> {
-    let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) || !scene.is_cut(b, a);
-    let mut sides: Vec<Vec<NodeId>> = Vec::new();
-    for &member in members {
-        let (reached, others): (Vec<_>, Vec<_>) =
-            sides.into_iter().partition(|side| side.iter().any(|&other| joined(member, other)));
-        sides = others;
-        sides.push(reached.into_iter().flatten().chain([member]).collect());
-    }
-
+    let mut sides = connected_groups(scene, members);
     if !(2..=PARTITION_SIDES_MAX).contains(&sides.len()) {
         return Vec::new();
     }
 
-    sides.iter_mut().for_each(|side| side.sort());
-    sides.sort_by_key(|side| (side.len(), side[0]));
     for &client in clients {
         let can_answer = |id: &NodeId| !scene.is_cut(client, *id) && !scene.is_cut(*id, client);
         let can_serve =
@@ -87,17 +77,6 @@ fn region_label(members: usize, total: usize, width: f64) -> String {
     } else {
         tr!("{members} of {total} nodes")
     }
-}
-
-/// Returns the share of a wall that lies before the point at which a path crosses it, if it does.
-fn crossing_share((start, end): (Point, Point), (from, to): (Point, Point)) -> Option<f64> {
-    let side =
-        |a: Point, b: Point, at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
-    let before = side(from, to, start);
-    let after = side(from, to, end);
-
-    let crosses = before * after < 0.0 && side(start, end, from) * side(start, end, to) < 0.0;
-    crosses.then(|| before / (before - after))
 }
 
 impl Ring {

@@ -7,11 +7,12 @@ use faultline_kit::Lab;
 use faultline_picture::xywh;
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::markup::escape_html;
-use faultline_sim::{Scene, Step};
+use faultline_sim::{Scene, Step, Time};
 
 use super::shapes::{SvgWriter, TextStyle};
-use super::{HEIGHT, Slide, WIDTH, caption, replace_backticks, ring};
-use crate::{Point, Rect};
+use super::{HEIGHT, Slide, WIDTH, caption, replace_backticks};
+use crate::ring_picture::{RingPicture, RingView};
+use crate::{Point, Rect, Ring};
 use faultline_picture::{Anchor, picture, text_metrics};
 
 /// The areas of a slide. It is 13.33 inches wide, so ten units are six points.
@@ -24,6 +25,9 @@ pub(super) const SMALL_TEXT: f64 = 23.4;
 
 /// The stage's magnification, at which its smallest text, of 12 pixels, is [`SMALL_TEXT`].
 const SCALE: f64 = SMALL_TEXT / 12.0;
+
+/// The least share of its path at which a message in the ring is drawn. Messages that were just sent would overlap.
+const MESSAGE_PROGRESS_MIN: f64 = 0.3;
 
 /// The sizes of a title: 27, 24, 21, 18 and 15 points.
 pub(super) const TITLE_SIZES: [f64; 5] = [45.0, 40.0, 35.0, 30.0, 25.0];
@@ -116,7 +120,12 @@ fn draw_stage(
     out: &mut SvgWriter,
 ) {
     if !scene.has_picture() {
-        return ring::draw_ring(lab, scene, (width, height), step, spotlight, out);
+        let scene = with_messages_advanced(scene);
+        let ring = Ring::with_logs(&scene, (width, height));
+        let recent = step.map(std::slice::from_ref).unwrap_or_default();
+        let view =
+            RingView { recent, spotlight: Some(spotlight), ..RingView::new(lab, &scene, &ring) };
+        return RingPicture::new(&view).picture.marks.iter().for_each(|mark| out.draw_mark(mark));
     }
 
     let picture = picture(lab, scene, width, height);
@@ -132,6 +141,18 @@ fn draw_stage(
         out.draw_spotlight(Rect { top, bottom, ..area }, 10.0);
     }
     out.svg.push_str("</g>");
+}
+
+/// Returns the scene with its messages backdated, so that each has travelled at least [`MESSAGE_PROGRESS_MIN`] of its path.
+fn with_messages_advanced(scene: &Scene) -> Scene {
+    let now = scene.time.0 as f64;
+    let mut scene = scene.clone();
+    for message in scene.messages.iter_mut().map(|flight| &mut flight.message) {
+        let arrives = message.arrives_at.0 as f64;
+        let latest = (now - MESSAGE_PROGRESS_MIN * arrives) / (1.0 - MESSAGE_PROGRESS_MIN);
+        message.sent_at = message.sent_at.min(Time(latest.max(0.0) as u64));
+    }
+    scene
 }
 
 /// Returns only the stage, as SVG elements for an area of this size. The elements need no style sheet.

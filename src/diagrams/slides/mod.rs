@@ -6,7 +6,6 @@
 pub mod deck;
 mod image;
 pub mod pptx;
-mod ring;
 mod shapes;
 
 use std::rc::Rc;

@@ -75,10 +75,6 @@ impl SvgWriter {
         self.draw_path(&d, fill, edge);
     }
 
-    pub(crate) fn draw_circle(&mut self, at: Point, r: f64, fill: &str, edge: Option<Stroke>) {
-        self.draw_rect(Rect::around(at, r), r, fill, edge);
-    }
-
     /// Outlines what the slide's sentence is about.
     pub(crate) fn draw_spotlight(&mut self, at: Rect, radius: f64) {
         self.draw_rect(at, radius, "none", Some((literal_colour(Paint::Doubt), 3.0, "")));
@@ -89,12 +85,10 @@ impl SvgWriter {
         self.write_text_element(at, style, text, "");
     }
 
-    /// Draws a text with a white halo, so that the text is legible over lines. Few programs support `paint-order`, so
-    /// the halo is a separate text element.
-    pub(crate) fn draw_text_with_halo(&mut self, at: Point, style: TextStyle, text: &str) {
+    /// Draws a text's white halo. Few programs support `paint-order`, so the halo is a separate text element.
+    fn draw_halo(&mut self, at: Point, style: TextStyle, text: &str) {
         let outline = " stroke=\"#ffffff\" stroke-width=\"4\" stroke-linejoin=\"round\"";
         self.write_text_element(at, TextStyle { colour: "#ffffff", ..style }, text, outline);
-        self.draw_plain_text(at, style, text);
     }
 
     fn write_text_element(&mut self, at: Point, style: TextStyle, text: &str, more: &str) {
@@ -127,13 +121,13 @@ impl SvgWriter {
             MarkShape::Boxes(it, places) => places.iter().for_each(|place| {
                 self.draw_box(Point { x: at.x + place.x, y: at.y + place.y }, it)
             }),
-            MarkShape::Text { text, size, bold, paint, anchor, .. } => {
+            MarkShape::Text { text, size, bold, paint, anchor, has_halo, .. } => {
                 let colour = literal_colour(*paint);
-                self.draw_plain_text(
-                    at,
-                    TextStyle { size: *size, bold: *bold, anchor: *anchor, colour },
-                    text,
-                );
+                let style = TextStyle { size: *size, bold: *bold, anchor: *anchor, colour };
+                if *has_halo {
+                    self.draw_halo(at, style, text);
+                }
+                self.draw_plain_text(at, style, text);
             }
             MarkShape::Line { through, paint, thick, dashed, arrow } => {
                 let colour = literal_colour(*paint);

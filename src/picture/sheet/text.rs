@@ -118,7 +118,7 @@ impl Sheet<'_> {
             let baseline = at.moved(0.0, index as f64 * size * LINE_HEIGHT);
             self.canvas.add_mark(
                 baseline,
-                MarkShape::Text { text: line, fitting, size, bold, paint, anchor },
+                MarkShape::Text { text: line, fitting, size, bold, paint, anchor, has_halo: false },
             );
             let area = self.canvas.marks.last().map_or(whole, Mark::area);
             self.canvas.text_areas.push(area);

@@ -1,9 +1,9 @@
 //! Links, with their messages and cuts, and streams of requests.
 
-use faultline_sim::{Condition, NodeId};
+use faultline_sim::{Condition, NodeId, tr};
 
 use super::{Brush, Link, Sheet};
-use crate::{Key, Look, Point, Tone};
+use crate::{ClickAction, Key, Look, Point, Rect, Tone};
 
 impl Sheet<'_> {
     /// Draws the link between two nodes, along a path from the first to the second, with its messages and cuts in both
@@ -67,6 +67,13 @@ impl Sheet<'_> {
     /// its nodes need no badges.
     pub fn record_rift(&mut self, one_side: &[NodeId], other_side: &[NodeId]) {
         self.canvas.rift = [one_side.to_vec(), other_side.to_vec()];
+    }
+
+    /// Lets a click in an area select the crack of a partition.
+    pub fn crack_target(&mut self, area: Rect) {
+        let cracks = self.canvas.click_targets.iter().filter(|it| it.action == ClickAction::Crack);
+        let key = Key("crack", cracks.count() as u64);
+        self.control(key, area, ClickAction::Crack, tr!("Network split"));
     }
 
     /// Draws a request as a dot whose shape and colour show its state.

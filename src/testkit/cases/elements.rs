@@ -101,7 +101,8 @@ impl Element {
             text: mark.text().unwrap_or_default().into(),
         };
         let painted_box = |fill, edge, is_dashed, is_hatched| {
-            let is_hollow = matches!(fill, Paint::None | Paint::Surface | Paint::Ground);
+            let is_hollow =
+                matches!(fill, Paint::None | Paint::Surface | Paint::Node | Paint::Ground);
             let hue = colour(if is_hollow { edge } else { fill });
             let style = if is_hollow { "hollow" } else { fill_style(fill) };
             element(
@@ -158,12 +159,12 @@ fn colour(paint: Paint) -> Option<&'static str> {
         Paint::None => return None,
         Paint::Bad | Paint::BadInk | Paint::PaleBad => "red",
         Paint::Good | Paint::GoodInk | Paint::PaleGood => "green",
-        Paint::Blue | Paint::PaleBlue | Paint::Special => "blue",
+        Paint::Blue | Paint::PaleBlue | Paint::BlueLine | Paint::Special => "blue",
         Paint::Doubt | Paint::DoubtInk | Paint::DoubtLine | Paint::Lit => "amber",
         Paint::Seen | Paint::PaleSeen => "purple",
         Paint::Soft | Paint::Sunken | Paint::Line | Paint::Wire | Paint::Gone => "grey",
         Paint::Ink | Paint::OnBright => "black",
-        Paint::Ground | Paint::Surface | Paint::OnBlue => "white",
+        Paint::Ground | Paint::Surface | Paint::Node | Paint::OnBlue => "white",
     })
 }
 

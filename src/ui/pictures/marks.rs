@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use web_sys::Element;
 
-use faultline_picture::{Key, Mark, MarkShape, Point, svg, xy};
+use faultline_picture::{Key, Mark, MarkShape, Outline, Point, svg, xy};
 
 use crate::browser;
 use crate::number::px;
@@ -75,6 +75,8 @@ impl Shape {
             origin: if glides { xy(0.0, 0.0) } else { mark.at },
         };
 
+        let _ = shape.element.set_attribute("data-part", mark.key.0.0);
+        let _ = shape.element.set_attribute("data-key", &mark.key.0.1.to_string());
         shape.draw();
         if glides {
             let _ = shape.element.set_attribute(
@@ -91,8 +93,18 @@ impl Shape {
         let has_changed = self.mark.ink != mark.ink;
         self.mark.at = mark.at;
         if has_changed {
-            self.mark.ink = mark.ink.clone();
-            self.draw();
+            let last = std::mem::replace(&mut self.mark.ink, mark.ink.clone());
+            match (&last, &mark.ink, self.element.first_element_child()) {
+                // A growing line keeps its element.
+                (MarkShape::Outline(last), MarkShape::Outline(next), Some(path))
+                    if has_same_style(last, next) && path.next_element_sibling().is_none() =>
+                {
+                    let mut data = String::new();
+                    svg::outline_path(&mut data, (self.origin.x, self.origin.y), next);
+                    let _ = path.set_attribute("d", &data);
+                }
+                _ => self.draw(),
+            }
         }
 
         if has_moved || has_changed && matches!(mark.ink, MarkShape::Arm { .. }) {
@@ -126,6 +138,11 @@ impl Shape {
         }
         let _ = self.element.set_attribute("transform", &transform);
     }
+}
+
+fn has_same_style(one: &Outline, other: &Outline) -> bool {
+    let style = |it: &Outline| (it.fill, it.edge, it.thick, it.dashed, it.opacity);
+    style(one) == style(other)
 }
 
 /// A badge that appears or vanishes renumbers the later marks of its part. A text or a lever must not glide from the

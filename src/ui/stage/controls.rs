@@ -1,4 +1,4 @@
-//! The buttons that overlay the stage: one for each node, link and message.
+//! The buttons that overlay the stage: one for each node, link, crack and message.
 //!
 //! The stage is a single tab stop. Arrow, digit and letter keys move between the buttons.
 
@@ -11,18 +11,19 @@ use yew::prelude::{
 use faultline_controller::Shared;
 use faultline_diagrams::{Point, Ring, RingLink, Traffic};
 use faultline_kit::Lab;
-use faultline_play::explain::names::words::{describe_link, flight_name};
+use faultline_picture::Target;
+use faultline_play::explain::names::words::{describe_link, describe_node, flight_name};
 use faultline_sim::language::{join_sentences, translate};
-use faultline_sim::view::Flight;
+use faultline_sim::view::{Flight, SceneNode};
 use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};
 
 use crate::number::decimal;
 use crate::state::{
-    Edit, Msg, PartitionEdit, Selection, SelectionMsg, name_with_group, select_on_click,
+    Edit, Msg, PartitionDraft, PartitionEdit, Selection, SelectionMsg, name_with_group,
+    select_on_click, select_on_right_click,
 };
 use crate::text::DELIVERY_TIP;
 
-use super::nodes::NodeViewData;
 use super::with_run_name;
 
 /// The context that all buttons of one stage share.
@@ -78,6 +79,12 @@ pub fn LinkButtons(props: &LinkButtonsProps) -> Html {
     html! { <>{ for props.ring.ties.iter().map(spot) }</> }
 }
 
+/// Returns the button over a crack.
+pub fn crack_button(context: &ButtonContext, crack: &Target) -> Html {
+    let own = context.button_props(Selection::Crack, Some(crack.area.centre()), &crack.words);
+    html! { <StageButton size={Some((crack.area.width(), crack.area.height()))} ..own /> }
+}
+
 /// Properties of [`MessageButtons`].
 #[derive(PartialEq, Properties)]
 pub struct MessageButtonsProps {
@@ -115,49 +122,57 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub struct NodeButtonsProps {
     pub context: ButtonContext,
-    pub views: Vec<NodeViewData>,
+    pub scene: Shared<Scene>,
+    pub ring: Shared<Ring>,
     /// Whether a click kills or restarts a node instead of selecting it, as in the front page's
     /// [`RingStage`](super::RingStage).
     pub is_demo: bool,
-    /// Whether the partition editor is open, so that a click changes a node's group.
-    pub is_editing_partition: bool,
+    /// The draft partition. While there is one, a click changes a node's group.
+    pub draft: Option<Shared<PartitionDraft>>,
 }
 
 /// The buttons over the nodes.
 #[component]
 pub fn NodeButtons(props: &NodeButtonsProps) -> Html {
-    let NodeButtonsProps { context, views, is_editing_partition, is_demo } = props;
+    let NodeButtonsProps { context, scene, ring, draft, is_demo } = props;
     // Make each button finger-sized, unless that would overlap the nearest node.
-    let seats = views.iter().map(|view| view.position).collect::<Vec<_>>();
+    let seats = &ring.seats;
     let pairs = seats.iter().enumerate();
-    let nearest = pairs.flat_map(|(index, a)| seats[index + 1..].iter().map(|b| a.distance(*b)));
+    let nearest =
+        pairs.flat_map(|(index, a)| seats[index + 1..].iter().map(|b| a.at.distance(b.at)));
     let room = nearest.fold(TOUCH_TARGET_MIN, f64::min);
-    let nodes = views.iter().enumerate().map(|(index, view)| {
+    let nodes = scene.nodes.iter().enumerate().map(|(index, node)| {
+        let description = describe_node(context.lab, scene, node);
         if *is_demo {
-            return kill_or_restart_button(context, view);
+            return kill_or_restart_button(context, ring, node, &description);
         }
 
-        // The node's accessible name already mentions any cut links, so add only its group in the draft partition.
-        let letter = view.partition_letter.filter(|_| *is_editing_partition);
-        let name = name_with_group(&view.accessible_name, letter);
+        // The description already mentions any cut links, so add only the node's group in the draft partition.
+        let name = name_with_group(&description, draft.as_ref().and_then(|it| it.group_letter(node.id)));
+        let own = context.button_props(Selection::Node(node.id), Some(ring.at(node.id)), &name);
 
-        let own = context.button_props(Selection::Node(view.id), Some(view.position), &name);
         // The stage's only tab stop is the selected item, or the first node if nothing is selected.
         let is_tab_stop = own.is_tab_stop || context.selection == Selection::Nothing && index == 0;
-        let node_to_regroup = is_editing_partition.then_some(view.id);
-        let size = Some((view.radius * 2.0 + 8.0).max(room));
-        html! { <StageButton key={view.id.to_string()} {size} {is_tab_stop} {node_to_regroup} ..own /> }
+        let node_to_regroup = draft.as_ref().map(|_| node.id);
+        let side = (ring.radius_of(node.id) * 2.0 + 8.0).max(room);
+        let size = Some((side, side));
+        html! { <StageButton key={node.id.to_string()} {size} {is_tab_stop} {node_to_regroup} ..own /> }
     });
 
     html! { <>{ for nodes }</> }
 }
 
 /// Returns a button that overlays a node. The button kills the node, or restarts the node if it is down.
-fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html {
-    let (action, input) = match view.condition {
-        Condition::Down => (tr!("Restart {name}", name = view.id), Input::Restart(view.id)),
+fn kill_or_restart_button(
+    context: &ButtonContext,
+    ring: &Ring,
+    node: &SceneNode,
+    description: &str,
+) -> Html {
+    let (action, input) = match node.condition {
+        Condition::Down => (tr!("Restart {name}", name = node.id), Input::Restart(node.id)),
         Condition::Up | Condition::Paused => {
-            (tr!("Kill {name}", name = view.id), Input::Crash(view.id))
+            (tr!("Kill {name}", name = node.id), Input::Crash(node.id))
         }
     };
 
@@ -166,18 +181,18 @@ fn kill_or_restart_button(context: &ButtonContext, view: &NodeViewData) -> Html 
         .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
     let style = format!(
         "{};--size:{}px",
-        position_style(view.position),
-        decimal((view.radius * 2.0 + 8.0).max(TOUCH_TARGET_MIN), 0)
+        position_style(ring.at(node.id)),
+        decimal((ring.radius_of(node.id) * 2.0 + 8.0).max(TOUCH_TARGET_MIN), 0)
     );
 
     html! {
         <button
-            key={view.id.to_string()}
+            key={node.id.to_string()}
             type="button"
             class="spot node-spot"
             ~style={style}
             {onclick}
-            aria-label={join_sentences(&[&*tr!("{clause}.", clause = action), &view.accessible_name])}
+            aria-label={join_sentences(&[&*tr!("{clause}.", clause = action), description])}
             title={action.clone()}
         />
     }
@@ -192,8 +207,8 @@ struct StageButtonProps {
     target: Selection,
     /// The button's position; `None` for a message, which the painter moves.
     position: Option<Point>,
-    /// The button's width, if it differs from the default.
-    size: Option<f64>,
+    /// The button's width and height, if they differ from the default.
+    size: Option<(f64, f64)>,
     name: String,
     title: Option<String>,
     selected: bool,
@@ -213,18 +228,21 @@ fn StageButton(props: &StageButtonProps) -> Html {
         Selection::Node(id) => ("node-spot", Some(id.to_string()), None, None),
         Selection::Link(a, b) => ("link-spot", None, Some(format!("{a}-{b}")), None),
         Selection::Message(id) => ("message-spot", None, None, Some(id.to_string())),
+        Selection::Crack => ("crack-spot", None, None, None),
         // The ring has no buttons for these.
         Selection::Nothing | Selection::Request(_) => return html! {},
     };
 
     let target = props.target;
-    // Tabbing through the stage must not select anything, because a selection replaces the dock's buttons.
+    // Tabbing through the stage must not select anything, because a selection opens its verbs.
     let onfocus = (!props.is_tab_stop && props.delivery.is_none() || props.selected).then(|| {
         props.dispatch.reform(move |_: FocusEvent| Msg::from(SelectionMsg::Select(target)))
     });
     html! {
         <button type="button" class={classes!("spot", kind)} ~style={props.style()}
             data-node={node} data-link={link} data-hit={hit} data-tip={props.delivery.map(|_| translate(DELIVERY_TIP))}
+            data-crack={(target == Selection::Crack).then_some("")}
+            oncontextmenu={select_on_right_click(target, &props.dispatch)}
             tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-label={props.name.clone()}
             title={props.title.clone()} aria-pressed={props.selected.to_string()}
             onclick={props.click_callback()} {onfocus} />
@@ -235,7 +253,11 @@ impl StageButtonProps {
     fn style(&self) -> String {
         let position = self.position.map(position_style).unwrap_or_default();
         match self.size {
-            Some(size) => format!("{position};--size:{}px", decimal(size, 0)),
+            Some((width, height)) => format!(
+                "{position};--size:{}px;--height:{}px",
+                decimal(width, 0),
+                decimal(height, 0)
+            ),
             None => position,
         }
     }
@@ -258,6 +280,6 @@ impl StageButtonProps {
     }
 }
 
-fn position_style(point: Point) -> String {
+pub(super) fn position_style(point: Point) -> String {
     format!("transform:translate({}px,{}px)", decimal(point.x, 1), decimal(point.y, 1))
 }

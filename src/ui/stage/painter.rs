@@ -1,18 +1,19 @@
-//! Animation between two events. Moves messages and timer arcs by setting attributes on existing elements, without
-//! re-rendering any component.
+//! Animation between two events. Moves the ring's marks, the playhead and the diagram, without rendering any component.
 
 use std::cell::{Cell, RefCell};
 
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Element, HtmlElement};
 
+use faultline_diagrams::FlightPath;
+use faultline_diagrams::ring_picture::RingPicture;
 use faultline_diagrams::timeline::TimeScale;
-use faultline_diagrams::{FlightPath, Ring};
 use faultline_play::explain::names::words::format_clock;
-use faultline_sim::{MsgId, Scene, Time};
+use faultline_sim::Time;
 
 use crate::browser;
 use crate::number::decimal;
+use crate::pictures::MarkLayer;
 
 /// Interval between updates of the clock text during playback, in milliseconds.
 const CLOCK_TEXT_INTERVAL_MS: f64 = 90.0;
@@ -20,8 +21,10 @@ const CLOCK_TEXT_INTERVAL_MS: f64 = 90.0;
 /// Handles to the animated elements of the stage and the diagram, refreshed after each render.
 #[derive(Default)]
 pub struct Painter {
-    messages: RefCell<Vec<AnimatedMessage>>,
-    timer_arcs: RefCell<Vec<TimerArc>>,
+    /// The ring that was rendered last, and the elements that show it.
+    ring: RefCell<Option<(RingPicture, MarkLayer)>>,
+    /// The style of each message's button, and its path.
+    message_buttons: RefCell<Vec<(CssStyleDeclaration, FlightPath)>>,
     clock_labels: RefCell<Vec<Element>>,
     /// The playhead's CSS style, and the time scale and the width of its track.
     playhead: RefCell<Option<(CssStyleDeclaration, TimeScale, f64)>>,
@@ -37,65 +40,28 @@ pub struct Painter {
 /// Updates the diagram for a given time.
 pub type DiagramUpdater = Box<dyn Fn(Time)>;
 
-/// A message and the elements that show it.
-struct AnimatedMessage {
-    element: Element,
-    /// The line drawn behind the moving message, if any.
-    trail: Option<Element>,
-    button_style: Option<CssStyleDeclaration>,
-    path: FlightPath,
-}
-
-/// The arc around a node that shows the time left until its next timer fires.
-struct TimerArc {
-    element: Element,
-    set_at: Time,
-    due: Time,
-    /// The percentage of the arc currently drawn.
-    drawn_percent: Cell<Option<u32>>,
-}
-
 impl Painter {
-    /// Collects the message elements that the stage has just rendered.
-    pub fn attach_messages(&self, root: &Element, scene: &Scene, ring: &Ring) {
-        let find = |selector: String| root.query_selector(&selector).ok().flatten();
-        let shown =
-            browser::query_selector_all(root, "[data-mover]").into_iter().filter_map(|picture| {
-                let id = MsgId(picture.get_attribute("data-mover")?.parse().ok()?);
-                let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
-                let button_style = find(format!("[data-hit='{id}']"))
-                    .and_then(|hit| Some(hit.dyn_ref::<HtmlElement>()?.style()));
-
-                let trail = find(format!("[data-trail='{}']", id.0));
-                Some(AnimatedMessage {
-                    element: picture,
-                    trail,
-                    button_style,
-                    path: FlightPath::in_scene(flight, ring, scene),
-                })
-            });
-        *self.messages.borrow_mut() = shown.collect();
-        self.reduces_motion.set(browser::prefers_reduced_motion());
+    /// Shows a ring, and returns the element that holds its marks.
+    pub fn show_ring(&self, drawn: RingPicture) -> Element {
+        let mut layer = self.ring.take().map_or_else(MarkLayer::new, |(_, layer)| layer);
+        layer.show(&drawn.picture.marks);
+        let root = layer.root.clone();
+        self.ring.replace(Some((drawn, layer)));
+        root
     }
 
-    /// Collects the timer arcs that the stage has just rendered.
-    pub fn attach_timer_arcs(&self, root: &Element, scene: &Scene) {
-        // The elements are in the same order as the scene's nodes, so one pass suffices.
-        let mut nodes = scene.nodes.iter();
-        let shown =
-            browser::query_selector_all(root, "[data-arc]").into_iter().filter_map(|element| {
-                let id = element.get_attribute("data-arc")?;
-                let node = nodes.find(|node| node.id.to_string() == id)?;
-                let timer = node.timers.iter().min_by_key(|timer| timer.due)?;
-                Some(TimerArc {
-                    element,
-                    set_at: timer.set_at,
-                    due: timer.due,
-                    drawn_percent: Cell::new(None),
-                })
-            });
+    /// Collects the buttons of the ring's messages, which the stage has just rendered.
+    pub fn attach_messages(&self, stage: &Element) {
+        let mut ring = self.ring.borrow_mut();
+        ring.take_if(|(_, layer)| !layer.root.is_connected());
 
-        *self.timer_arcs.borrow_mut() = shown.collect();
+        let singles = ring.iter().flat_map(|(drawn, _)| &drawn.traffic.singles);
+        let buttons = singles.filter_map(|single| {
+            let button = stage.query_selector(&format!("[data-hit='{}']", single.id)).ok()??;
+            Some((button.unchecked_ref::<HtmlElement>().style(), single.path))
+        });
+        *self.message_buttons.borrow_mut() = buttons.collect();
+        self.reduces_motion.set(browser::prefers_reduced_motion());
     }
 
     /// Collects the clock and playhead elements.
@@ -120,11 +86,12 @@ impl Painter {
     /// while paused. During playback, the clock text is throttled, because changing text forces a layout.
     pub fn paint(&self, now: Time, running: bool) {
         let still = running && self.reduces_motion.get();
-        for mover in self.messages.borrow().iter() {
-            mover.paint(now, still);
+        if let Some((drawn, layer)) = &mut *self.ring.borrow_mut() {
+            drawn.advance(now, still);
+            layer.show(&drawn.picture.marks);
         }
-        for arc in self.timer_arcs.borrow().iter() {
-            arc.paint(now);
+        for (style, path) in self.message_buttons.borrow().iter() {
+            style.set_css_text(&super::controls::position_style(path.position_at(now, still)));
         }
 
         let wall = browser::now_ms();
@@ -158,33 +125,6 @@ impl Painter {
 
         if let Some(updater) = self.diagram_updater.borrow().as_ref() {
             updater(now);
-        }
-    }
-}
-
-impl AnimatedMessage {
-    fn paint(&self, now: Time, still: bool) {
-        let at = self.path.position_at(now, still);
-        let (x, y) = (decimal(at.x, 1), decimal(at.y, 1));
-        let transform = format!("translate({x} {y})");
-        let _ = self.element.set_attribute("transform", &transform);
-        if let Some(trail) = &self.trail {
-            let _ = (trail.set_attribute("x2", &x), trail.set_attribute("y2", &y));
-        }
-
-        if let Some(hit) = &self.button_style {
-            let _ = hit.set_property("transform", &format!("translate({x}px,{y}px)"));
-        }
-    }
-}
-
-impl TimerArc {
-    fn paint(&self, now: Time) {
-        let whole = self.due.since(self.set_at).us().max(1) as f64;
-        let left = (self.due.since(now).us() as f64 / whole * 100.0).min(100.0).round() as u32;
-        if self.drawn_percent.replace(Some(left)) != Some(left) {
-            let dashes = format!("{} 2", decimal(f64::from(left) / 100.0, 2));
-            let _ = self.element.set_attribute("stroke-dasharray", &dashes);
         }
     }
 }

@@ -39,7 +39,7 @@ fn a_selection_moves_no_node() {
                 }
             }
 
-            for &((a, b), _) in fit_to_area(lab, &scene, None, stage).links() {
+            for &((a, b), _) in &fit_to_area(lab, &scene, None, stage).links {
                 let mut selected = scene.clone();
                 faultline_picture::graph::add_edge_labels(
                     &mut selected,

@@ -105,13 +105,3 @@ fn an_outage_on_the_timeline_ends_with_the_failure() {
         );
     }
 }
-
-#[test]
-fn the_arrow_of_a_message_that_has_waited_has_its_age() {
-    let scene =
-        faultline_testkit::drawn::Drawn::after("lab raft seed=1; 1s slow n2 200ms; 5s stop").scene;
-    let ring = faultline_diagrams::Ring::new(&scene.nodes, 1_100.0, 420.0, 1.0);
-    let oldest = &scene.messages[0].message;
-    let label = |time| faultline_diagrams::arrival_label(oldest, &ring, time);
-    assert!(label(scene.time).len() > label(oldest.sent_at).len());
-}

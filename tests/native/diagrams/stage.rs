@@ -205,7 +205,7 @@ fn a_drawn_link_stays_selectable_after_it_is_cut() {
         let ends = [a, b].map(|it| it.parse().unwrap());
         let picture = picture_after(&format!("lab {lab} seed=1\n99ms partition {a} | {b}"));
         assert!(
-            picture.links().iter().any(|((a, b), _)| ends.contains(a) && ends.contains(b)),
+            picture.links.iter().any(|((a, b), _)| ends.contains(a) && ends.contains(b)),
             "{lab}"
         );
     }
