@@ -88,7 +88,7 @@ pub use faultline_rulebook::{RuleText, Rulebook, say_why};
 pub use lab::{Lab, PROGRAM_PLACE};
 pub use labels::LabelKey;
 pub use listing::Listing;
-pub use param::{NETWORK, Param, SWITCH};
+pub use param::{NETWORK, Param, QUIET, SWITCH};
 pub use placeholder::Placeholder;
 pub use promise::{Assumption, Promise};
 pub use recipients::Recipients;

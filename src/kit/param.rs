@@ -15,6 +15,16 @@ pub const NETWORK: Param = Param::choice(
     "manual: messages wait until you deliver, drop or duplicate them, and timers wait until you fire them.",
 );
 
+/// The parameter with which a learner stops a lab's automatic requests, to follow their own. Searches leave it alone.
+pub const QUIET: Param = Param::choice(
+    "quiet",
+    "Quiet clients",
+    SWITCH,
+    0,
+    true,
+    "Clients hold back their automatic requests, so that you can follow your own.",
+);
+
 /// A number or a choice that the learner can configure.
 #[derive(PartialEq)]
 pub struct Param {

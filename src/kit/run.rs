@@ -85,6 +85,16 @@ pub trait Run {
         None
     }
 
+    /// See [`Spec::verbs`](faultline_sim::Spec::verbs).
+    fn verbs(&self, _node: NodeId) -> Vec<faultline_sim::stage::SuggestedAction> {
+        Vec::new()
+    }
+
+    /// See [`Spec::timeout`](faultline_sim::Spec::timeout).
+    fn timeout(&self) -> faultline_sim::Span {
+        faultline_sim::Span::ZERO
+    }
+
     /// Returns the text of the lab's `story.txt`.
     fn story(&self) -> &'static str {
         ""

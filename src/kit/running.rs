@@ -272,6 +272,14 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         S::CONTENT.tempo
     }
 
+    fn verbs(&self, node: NodeId) -> Vec<faultline_sim::stage::SuggestedAction> {
+        self.spec.verbs(&self.world, node)
+    }
+
+    fn timeout(&self) -> Span {
+        self.spec.timeout(&self.world)
+    }
+
     fn story(&self) -> &'static str {
         S::CONTENT.story
     }

@@ -9,6 +9,10 @@ pub trait SceneExt {
     fn node(&self, id: NodeId) -> Option<&SceneNode>;
     /// Returns whether the link from `from` to `to` is cut.
     fn is_cut(&self, from: NodeId, to: NodeId) -> bool;
+    /// Returns whether a link is cut in both directions.
+    fn is_severed(&self, a: NodeId, b: NodeId) -> bool {
+        self.is_cut(a, b) && self.is_cut(b, a)
+    }
     /// Returns the nodes that suspect node `id` of having failed. Suspicions held by crashed nodes are excluded.
     fn suspected_by(&self, id: NodeId) -> Vec<NodeId>;
 }
@@ -29,6 +33,22 @@ impl SceneExt for Scene {
     }
 }
 
+/// Divides nodes into the groups that are cut off from each other in both directions. Each group is sorted.
+pub fn connected_groups(scene: &Scene, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
+    let mut groups: Vec<Vec<NodeId>> = Vec::new();
+    for &node in nodes {
+        let (reached, others): (Vec<_>, Vec<_>) = groups
+            .into_iter()
+            .partition(|group| group.iter().any(|other| !scene.is_severed(node, *other)));
+        groups = others;
+        groups.push(reached.into_iter().flatten().chain([node]).collect());
+    }
+
+    groups.iter_mut().for_each(|group| group.sort());
+    groups.sort_by_key(|group| (group.len(), group[0]));
+    groups
+}
+
 /// Returns each node of the latest active partition, together with the letter of the node's group. The groups are
 /// derived from the links that are currently cut. A single cut link does not count as a partition, and there are no
 /// groups once a link between two of them works again.
@@ -43,7 +63,7 @@ pub fn partition_groups(scene: &Scene) -> Vec<(NodeId, char)> {
         return Vec::new();
     };
 
-    let joined = |a: NodeId, b: NodeId| !scene.is_cut(a, b) || !scene.is_cut(b, a);
+    let joined = |a: NodeId, b: NodeId| !scene.is_severed(a, b);
     // Each group is represented by its first node.
     let mut firsts: Vec<NodeId> = Vec::new();
     let mut groups = Vec::new();

@@ -9,6 +9,8 @@ use crate::id::NodeId;
 pub struct MessageLabel {
     /// Up to three plain words: "Vote for me?".
     pub text: Cow<'static, str>,
+    /// A longer text, which a picture prefers where it has room: "Vote for me? Term 3".
+    pub long_text: Option<String>,
     /// The category of the message, which determines its colour.
     pub topic: Topic,
     /// Whether the message answers another one. Replies are drawn outlined, and requests solid.
@@ -29,12 +31,22 @@ pub enum Topic {
 impl MessageLabel {
     /// Returns the label of a request or an announcement.
     pub fn request(topic: Topic, text: impl Into<Cow<'static, str>>) -> MessageLabel {
-        MessageLabel { text: text.into(), topic, is_reply: false }
+        MessageLabel { text: text.into(), long_text: None, topic, is_reply: false }
     }
 
     /// Returns the label of a reply.
     pub fn reply(topic: Topic, text: impl Into<Cow<'static, str>>) -> MessageLabel {
-        MessageLabel { text: text.into(), topic, is_reply: true }
+        MessageLabel { is_reply: true, ..MessageLabel::request(topic, text) }
+    }
+
+    /// Adds a longer text.
+    pub fn with_long_text(self, text: String) -> MessageLabel {
+        MessageLabel { long_text: Some(text), ..self }
+    }
+
+    /// Returns the texts, the longest first.
+    pub fn texts(&self) -> impl Iterator<Item = &str> {
+        self.long_text.as_deref().into_iter().chain([&*self.text])
     }
 }
 

@@ -9,10 +9,11 @@ use crate::{LabContent, Phrase, UserState, tr};
 
 use super::claim::{Claim, Fact};
 use super::id::{NodeId, StepIndex};
+use super::input::Input;
 use super::panel::Panel;
 use super::protocol::Protocol;
 use super::requests::{Audience, Outcome, RequestLog};
-use super::stage::Stage;
+use super::stage::{Stage, SuggestedAction};
 use super::time::{Span, Time};
 use super::view::{Belief, Metric, Standing};
 use super::world::World;
@@ -97,6 +98,18 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns the lab's suggested actions. Called only to draw a scene.
     fn stage(&self, _world: &World<P>) -> Stage {
         Stage::default()
+    }
+
+    /// Returns the lab's own actions for a selected node, of which the first two are shown. By default, these are the
+    /// suggested commands and faults for that node.
+    fn verbs(&self, world: &World<P>, node: NodeId) -> Vec<SuggestedAction> {
+        let is_own = |input: &Input| matches!(input, Input::Command(it, _) | Input::Fault(it, _) if it.covers(node));
+        self.stage(world).acts.into_iter().filter(|it| it.inputs.iter().any(is_own)).collect()
+    }
+
+    /// Returns the longest time for which a node waits for another. *Slow* and *Delay* exceed it, so that they matter.
+    fn timeout(&self, world: &World<P>) -> Span {
+        self.settle(world)
     }
 
     /// Returns the panels about the run as a whole, such as a table of events. Called only to draw a scene.

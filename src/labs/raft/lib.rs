@@ -219,7 +219,7 @@ pub static LAB: Lab = Lab {
     id: "raft",
     title: "Raft",
     section: "Leader election",
-    beside_stage: &["election_ms_min", "election_ms_max"],
+    beside_stage: &["election_ms_min", "election_ms_max", "quiet"],
     tagline: "Only a majority can elect or commit.",
     thumbnail: include_str!("content/thumbnail.svg"),
     summary: "Only a majority can elect a leader or commit. An old leader may still think it leads, but nothing it writes is committed.",
@@ -246,7 +246,10 @@ pub static LAB: Lab = Lab {
     ],
     selectors: definitions::SELECTORS,
     commands: &[
-        Definition { name: "put KEY VALUE", means: "Write a number to a key: `put x 1`." },
+        Definition {
+            name: "put KEY VALUE",
+            means: "Write a number to a key: `put x 1`. A client can ask a certain server first: `put x 1 at n2`.",
+        },
         Definition { name: "get KEY", means: "Read a key: `get x`." },
         Definition { ..AdminCommand::DEFINITIONS[0] },
         Definition { ..AdminCommand::DEFINITIONS[1] },

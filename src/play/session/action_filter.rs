@@ -17,6 +17,11 @@ impl Session {
         self.action_filter = Some(filter);
     }
 
+    /// Returns the filter, if there is one.
+    pub fn action_filter(&self) -> Option<&ActionFilter> {
+        self.action_filter.as_ref()
+    }
+
     /// Forbids any change to the steps so far, because a lesson's task is judged from here.
     pub fn fix_past(&mut self) {
         self.fixed_until = self.current_position();

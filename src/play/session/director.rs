@@ -1,9 +1,11 @@
 //! Paces playback after a user's action, so that each of the following moments gets the same time on screen.
 
-use faultline_sim::{Span, Time};
+use faultline_kit::run_until;
+use faultline_sim::{Condition, Look, Span, Time};
 
 use super::pacing::{Rhythm, Segment};
 use super::{CHANGE_MAX, Session};
+use crate::explain::headline::has_leaders;
 use crate::explain::walk::Moments;
 
 /// Real microseconds from one moment to the next.
@@ -33,7 +35,38 @@ impl Session {
 
         times.extend(all.filter(|it| *it > self.clock()));
         times.push(times[times.len() - 1] + tempo);
-        let segment = |pair: &[Time]| Segment::shown_for(pair[0], pair[1], MOMENT_US);
-        Rhythm::from_segments(times.windows(2).map(segment).collect())
+        let has_candidate = self.has_candidate_at(&times);
+
+        // A class can only feel a timeout at a steady speed, so an election and the wait before it are one segment.
+        let first = has_candidate.iter().position(|it| *it).unwrap_or_default();
+        let starts = (first..times.len()).filter(|index| !has_candidate[*index]);
+        let mut starts: Vec<usize> =
+            [0].into_iter().chain(starts).chain([times.len() - 1]).collect();
+        starts.dedup();
+        let segment = |pair: &[usize]| {
+            Segment::shown_for(
+                times[pair[0]],
+                times[pair[1]],
+                MOMENT_US * (pair[1] - pair[0]) as u64,
+            )
+        };
+        Rhythm::from_segments(starts.windows(2).map(segment).collect())
+    }
+
+    /// Returns for each of these later times whether a running node is then a candidate.
+    fn has_candidate_at(&self, times: &[Time]) -> Vec<bool> {
+        if !has_leaders(self.lab()) {
+            return vec![false; times.len()];
+        }
+
+        let mut run = self.run().snapshot();
+        let has_candidate = |time: &Time| {
+            run_until(&mut *run, *time);
+            run.outline()
+                .nodes
+                .iter()
+                .any(|it| it.condition == Condition::Up && it.view.look == Look::Candidate)
+        };
+        times.iter().map(has_candidate).collect()
     }
 }

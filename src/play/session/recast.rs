@@ -40,7 +40,13 @@ impl Recast {
         let is_fault = input.is_fault();
         let nodes = match &mut input {
             Input::Partition(groups) => return Input::Partition(self.groups(groups)),
-            Input::Wipe(node) | Input::FireTimer(node, _) | Input::Command(node, _) => {
+            Input::Command(node, text) => {
+                let word =
+                    |word: &str| word.parse().map_or(word.into(), |it| self.node(it).to_string());
+                let words: Vec<String> = text.split(' ').map(word).collect();
+                return Input::Command(self.node(*node), words.join(" "));
+            }
+            Input::Wipe(node) | Input::FireTimer(node, _) => {
                 *node = self.node(*node);
                 return input;
             }

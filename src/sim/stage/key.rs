@@ -31,4 +31,6 @@ pub enum ClickAction {
     Message(MsgId),
     /// Selects a request that is in progress at a node.
     Request(Request),
+    /// Selects the crack between the sides of a partition.
+    Crack,
 }

@@ -167,6 +167,10 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         world.config().breaker_settings().open_for + Span::from_secs(2)
     }
 
+    fn timeout(&self, world: &PathWorld) -> Span {
+        world.config().call_timeout
+    }
+
     fn holds(&self, goal: &str, world: &PathWorld) -> Option<bool> {
         let state = world.node(GATEWAY).and_then(|gateway| gateway.mech.state_kind());
         Some(match Goal::named(goal)? {

@@ -90,7 +90,7 @@ impl Config {
     }
 
     /// Returns the upper bound of a follower's timeout with the selected detector.
-    fn follower_timeout_max(&self) -> Span {
+    pub(crate) fn follower_timeout_max(&self) -> Span {
         if self.detector == Detector::Timeout {
             return self.timeout_range().end;
         }

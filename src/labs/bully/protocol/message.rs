@@ -96,14 +96,18 @@ impl Message for Msg {
     ];
 
     fn label(&self) -> Option<MessageLabel> {
-        Some(match self.kind {
+        let label = match self.kind {
             Kind::Election => MessageLabel::request(Topic::Election, tr!("Anyone higher?")),
             Kind::Ok => MessageLabel::reply(Topic::Election, tr!("I am higher")),
             Kind::Coordinator => MessageLabel::request(Topic::Work, tr!("I lead now")),
             Kind::Heartbeat => MessageLabel::request(Topic::Routine, tr!("Heartbeat")),
             Kind::Ack => MessageLabel::reply(Topic::Routine, tr!("OK")),
             Kind::Job(_) => return None,
-        })
+        };
+
+        let named = (label.topic != Topic::Routine)
+            .then(|| tr!("{label}: {value}", label = self.kind(), value = label.text));
+        Some(MessageLabel { long_text: named, ..label })
     }
 
     fn kind(&self) -> &'static str {

@@ -412,6 +412,28 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         Stage { acts: vec![SuggestedAction::new(tr!("Let {first} start an election"), start)] }
     }
 
+    fn verbs(&self, world: &World<P>, node: NodeId) -> Vec<SuggestedAction> {
+        let Some((_, member)) = live_members(world).find(|(id, _)| *id == node) else {
+            return Vec::new();
+        };
+        match member.member().map(|it| &it.role) {
+            Some(Role::Leader { .. } | Role::Candidate { .. }) => Vec::new(),
+            Some(_) => vec![SuggestedAction::new(
+                tr!("Time out now"),
+                vec![Input::FireTimer(node, "silence".into())],
+            )],
+            // The course's code has no timer.
+            None => vec![SuggestedAction::new(
+                tr!("Start an election"),
+                vec![Input::Command(node, "election".into())],
+            )],
+        }
+    }
+
+    fn timeout(&self, world: &World<P>) -> Span {
+        world.config().follower_timeout_max()
+    }
+
     fn drawing(&self, world: &World<P>, requests: &RequestLog) -> Option<Drawing> {
         Some(faultline_picture::drawing(view::Facts::new(self, world, requests)))
     }

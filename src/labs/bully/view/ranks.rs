@@ -14,6 +14,9 @@ use super::{Facts, Layout, MemberFacts, State};
 /// With more members, the arcs of an election would overlap, so only those of its lowest sender are drawn.
 const MAX_MEMBERS_WITH_ALL_ARCS: usize = 6;
 
+/// With more members, only the links of the selected one are drawn.
+const MAX_MEMBERS_WITH_ALL_LINKS: usize = 8;
+
 pub fn draw(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
     sheet.keyed(Key("leaders", 0), |sheet| draw_leader_count(sheet, facts));
     sheet.keyed(Key("legend", 0), |sheet| draw_legend(sheet, facts));
@@ -23,7 +26,7 @@ pub fn draw(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
         sheet.keyed(Key("election", 0), |sheet| draw_election(sheet, layout, facts));
     }
 
-    sheet.keyed(Key("cuts", 0), |sheet| draw_cut_links(sheet, layout));
+    sheet.keyed(Key("cuts", 0), |sheet| draw_links(sheet, layout));
     sheet.keyed(Key("orders", 0), |sheet| draw_leader_arrows(sheet, layout, facts));
     sheet.part(&["nodes"], layout.members, |sheet| {
         for member in &facts.members {
@@ -114,6 +117,7 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
             let rift = zigzag(layout.across(ends[0], -3.0 * width), ends[1], width);
             let area =
                 Rect::around(rift[0], 2.0 * width).union(&Rect::around(ends[1], 2.0 * width));
+            sheet.crack_target(area);
             sheet.part(&["partition"], area, |sheet| {
                 sheet.path(&rift, stroke(Paint::Ground, width * 3.0));
                 sheet.path(&rift, stroke(Paint::Bad, width * 0.7));
@@ -147,13 +151,18 @@ fn draw_message_paths(sheet: &mut Sheet, layout: &Layout) {
     }
 }
 
-/// Draws the cut links that no rift shows, so that they can be selected and healed.
-fn draw_cut_links(sheet: &mut Sheet, layout: &Layout) {
+/// Draws the links that no rift shows, so that they can be cut and healed.
+fn draw_links(sheet: &mut Sheet, layout: &Layout) {
     for (index, &(one, side)) in layout.order.iter().enumerate() {
         for &(other, _) in layout.order[..index].iter().filter(|it| it.1 == side) {
-            if sheet.scene().is_cut(one, other) || sheet.scene().is_cut(other, one) {
+            let is_cut = sheet.scene().is_cut(one, other) || sheet.scene().is_cut(other, one);
+            let is_running = [one, other].iter().all(|id| sheet.condition(*id) != Condition::Down);
+            let has_room = layout.count <= MAX_MEMBERS_WITH_ALL_LINKS
+                || sheet.selected_node().is_some_and(|id| id == one || id == other);
+
+            if is_cut || is_running && has_room {
                 let path = layout.leader_arc(one, other);
-                sheet.path(&path, Brush::RESERVED);
+                sheet.path(&path, if is_cut { Brush::RESERVED } else { stroke(Paint::Wire, 1.0) });
                 sheet.cut_mark((one, other), &path);
             }
         }

@@ -99,7 +99,7 @@ impl Message for Msg {
     fn label(&self) -> Option<MessageLabel> {
         let is_reply =
             matches!(self.kind, Kind::Yes | Kind::No | Kind::Ready | Kind::Ack | Kind::Unsure(_));
-        Some(MessageLabel { text: self.kind.label().into(), topic: Topic::Work, is_reply })
+        Some(MessageLabel { is_reply, ..MessageLabel::request(Topic::Work, self.kind.label()) })
     }
 }
 

@@ -115,7 +115,10 @@ impl Message for Msg {
         } else {
             Topic::Election
         };
-        Some(MessageLabel { text: self.caption().into(), topic, is_reply: self.is_reply() })
+        Some(MessageLabel {
+            is_reply: self.is_reply(),
+            ..MessageLabel::request(topic, self.caption())
+        })
     }
 }
 

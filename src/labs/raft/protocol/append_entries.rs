@@ -7,7 +7,7 @@ use faultline_sim::{Cx, NodeId};
 use super::following::report_appended;
 use super::log::{Index, Payload, Position};
 use super::message::{
-    AppendEntries, AppendEntriesReply, AppendOutcome, Conflict, ConflictHint, Msg,
+    AppendEntries, AppendEntriesReply, AppendOutcome, AskedIn, Conflict, ConflictHint, Msg,
 };
 use super::mutations;
 use super::node::{Node, Role, Server};
@@ -227,7 +227,9 @@ impl Server {
         outcome: AppendOutcome,
         cx: &mut Cx<'_, Node>,
     ) {
-        let reply = AppendEntriesReply { term: self.disk.term, outcome, stamp: request.stamp };
+        let asked_in = AskedIn(request.term);
+        let reply =
+            AppendEntriesReply { term: self.disk.term, outcome, stamp: request.stamp, asked_in };
         cx.send(to, Msg::AppendEntriesReply(reply));
     }
 }

@@ -33,8 +33,9 @@ pub struct Client {
     disk: Durable,
     /// The request in progress, if any.
     pub pending: Option<PendingRequest>,
-    /// Commands from the user that have not been sent yet.
-    queue: VecDeque<Command>,
+    /// Commands from the user that have not been sent yet, each with the server to ask first, if the user named one.
+    queue: VecDeque<(Command, Option<NodeId>)>,
+    pub server_count: u8,
     /// The server to try first: the last one that answered a request.
     pub leader: NodeId,
     /// Servers that timed out on the last request sent to them.
@@ -99,13 +100,20 @@ impl NodeRole<Node> for Client {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<'_, Node>) {
         match timer {
+            // The timer keeps running, so that the requests return when the user wants them.
+            Timer::Think if self.pending.is_none() && cx.config().is_quiet => {
+                self.schedule_next_request(true, cx)
+            }
             Timer::Think if self.pending.is_none() => {
                 let command = self.random_command(cx);
-                self.start_request(command, cx);
+                self.start_request(command, None, cx);
             }
             // A command from the user is in progress. The timer is set again when that command completes.
             Timer::Think => {}
-            Timer::Reply => self.retry_next_server(cx),
+            Timer::Reply => match self.queue.pop_front_if(|(_, server)| server.is_some()) {
+                Some((command, server)) => self.start_request(command, server, cx),
+                None => self.retry_next_server(cx),
+            },
             Timer::Election
             | Timer::Heartbeat
             | Timer::VoteCall
@@ -117,17 +125,19 @@ impl NodeRole<Node> for Client {
     }
 
     fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
-        let command = match user_command {
-            UserCommand::Store(command) => command,
+        let (command, server) = match user_command {
+            UserCommand::Store(command, server) => (command, server),
             UserCommand::AdminCommand(_) => {
                 return fire!(cx, RefuseOrder::Client);
             }
         };
 
-        if self.pending.is_none() {
-            self.start_request(command, cx);
+        // A command for a certain server is meant for the cluster as it is now. So it replaces a request that needs a retry.
+        let can_replace = server.is_some() && self.queue.is_empty();
+        if self.pending.is_none_or(|request| can_replace && request.attempts > 1) {
+            self.start_request(command, server, cx);
         } else if self.queue.len() < MAX_QUEUED_COMMANDS {
-            self.queue.push_back(command);
+            self.queue.push_back((command, server));
             let ahead = self.queue.len();
             match ahead {
                 1 => fire!(cx, ClientWait::BehindOne, command),
@@ -152,6 +162,7 @@ impl Client {
             disk: durable,
             pending: None,
             queue: VecDeque::new(),
+            server_count: servers.len() as u8,
             leader,
             suspects: ServerSet::default(),
             last_completed: None,
@@ -214,13 +225,13 @@ impl Client {
         self.completed_count += 1;
 
         match self.queue.pop_front() {
-            Some(next) => self.start_request(next, cx),
+            Some((next, server)) => self.start_request(next, server, cx),
             None => self.schedule_next_request(request.started_at == cx.now(), cx),
         }
     }
 
     /// Sends a new request. Its number is saved to disk first.
-    fn start_request(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
+    fn start_request(&mut self, command: Command, server: Option<NodeId>, cx: &mut Cx<'_, Node>) {
         let last = &mut self.disk.last_request;
         if last.count == 0 {
             last.session = cx.unique();
@@ -229,7 +240,7 @@ impl Client {
 
         last.count += 1;
         let number = *last;
-        let server = self.leader;
+        let server = server.unwrap_or(self.leader);
         cx.save(self.disk.clone());
         fire!(cx, ClientAsk, number, command, server);
         cx.handle_request(CommandId::own(number, command, cx));

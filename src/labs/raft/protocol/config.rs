@@ -98,6 +98,7 @@ params! {
         /// is added in every case. There is no probe: a follower only listens.
         detector: Detector = Param::words("detector", "Failure detector", ALL_DETECTORS, 0);
         is_manual: bool = faultline_kit::NETWORK;
+        is_quiet: bool = faultline_kit::QUIET;
     }
 }
 

@@ -6,7 +6,7 @@ use faultline_sim::{Cx, NodeId, Span, exactly};
 
 use super::lease::LeaderEvidence;
 use super::log::{Entry, Payload, Position, Term};
-use super::message::{Msg, RequestVote, RequestVoteReply};
+use super::message::{AskedIn, Msg, RequestVote, RequestVoteReply};
 use super::mutations;
 use super::node::{LeaderExtensions, Node, Progress, Role, Server, ServerSet, Timer};
 use super::rules::reasons;
@@ -209,7 +209,8 @@ impl Server {
             self.reset_election_timer(cx);
         }
 
-        let reply = RequestVoteReply { term: self.disk.term, granted };
+        let reply =
+            RequestVoteReply { term: self.disk.term, granted, asked_in: AskedIn(request.term) };
         cx.send(from, Msg::RequestVoteReply(reply));
     }
 

@@ -3,16 +3,16 @@
 use faultline_sim::{MessageLabel, Topic, tr, trn};
 
 use super::kv::Command;
-use super::log::Payload;
-use super::message::{AppendOutcome, Msg, Outcome};
+use super::log::{Payload, Term};
+use super::message::{AppendOutcome, AskedIn, Msg, Outcome, RequestVote, RequestVoteReply};
 
 pub(crate) fn message_label(message: &Msg) -> Option<MessageLabel> {
     use Topic::{Election, Routine, Work};
     Some(match message {
-        Msg::RequestVote(_) => MessageLabel::request(Election, tr!("Vote for me?")),
-        Msg::RequestVoteReply(reply) => vote_label(reply.granted),
+        Msg::RequestVote(request) => candidacy_label(request),
+        Msg::RequestVoteReply(reply) => vote_label(reply),
         Msg::PreVote(_) => MessageLabel::request(Election, tr!("Would you vote?")),
-        Msg::PreVoteReply(reply) => vote_label(reply.granted),
+        Msg::PreVoteReply(reply) => answer_label(reply.granted),
         Msg::TimeoutNow(_) => MessageLabel::request(Election, tr!("Take over")),
         Msg::AppendEntries(request) => match request.entries.iter().next() {
             None => MessageLabel::request(Routine, tr!("Heartbeat")),
@@ -23,7 +23,8 @@ pub(crate) fn message_label(message: &Msg) -> Option<MessageLabel> {
         Msg::AppendEntriesReply(reply) => match reply.outcome {
             AppendOutcome::Matches(_) => MessageLabel::reply(Routine, tr!("OK")),
             AppendOutcome::Conflict(_) => MessageLabel::reply(Work, tr!("My log differs")),
-            AppendOutcome::StaleTerm => MessageLabel::reply(Election, tr!("You are outdated")),
+            AppendOutcome::StaleTerm => MessageLabel::reply(Election, tr!("You are outdated"))
+                .with_long_text(refusal(reply.term, reply.asked_in)),
         },
         Msg::InstallSnapshot(_) => MessageLabel::request(Work, tr!("Snapshot")),
         Msg::InstallSnapshotReply(_) => MessageLabel::reply(Work, tr!("Received")),
@@ -41,7 +42,30 @@ pub(crate) fn message_label(message: &Msg) -> Option<MessageLabel> {
     })
 }
 
-pub(crate) fn vote_label(granted: bool) -> MessageLabel {
+pub(crate) fn candidacy_label(request: &RequestVote) -> MessageLabel {
+    MessageLabel::request(Topic::Election, tr!("Vote for me?"))
+        .with_long_text(tr!("Vote for me? Term {term}", term = request.term))
+}
+
+pub(crate) fn vote_label(
+    &RequestVoteReply { term, granted, asked_in }: &RequestVoteReply,
+) -> MessageLabel {
+    answer_label(granted).with_long_text(if granted {
+        tr!("Yes, in term {term}")
+    } else {
+        refusal(term, asked_in)
+    })
+}
+
+fn refusal(term: Term, AskedIn(asked): AskedIn) -> String {
+    if term > asked {
+        tr!("No: term {term} is newer than {asked}")
+    } else {
+        tr!("No, in term {term}")
+    }
+}
+
+fn answer_label(granted: bool) -> MessageLabel {
     MessageLabel::reply(Topic::Election, if granted { tr!("Yes") } else { tr!("No") })
 }
 

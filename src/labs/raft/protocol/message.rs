@@ -4,6 +4,7 @@
 //! message that may be late, lost or duplicated, so the reply identifies the request that it answers.
 
 use std::fmt;
+use std::hash::{Hash, Hasher};
 
 use faultline_kit::jobs::{JobMsg, JobTimer};
 use faultline_sim::language::in_english;
@@ -47,12 +48,21 @@ pub struct RequestVote {
     pub is_transfer: bool,
 }
 
+/// The term of the request that a reply answers. Only the reply's label reads it, so it is not part of a run's digest.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct AskedIn(pub Term);
+
+impl Hash for AskedIn {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct RequestVoteReply {
     /// The voter's term. The candidate adopts this term if it is higher than the candidate's own.
     pub term: Term,
     /// Whether the candidate got the vote.
     pub granted: bool,
+    pub asked_in: AskedIn,
 }
 
 /// A server asks whether it would get a vote if it started an election (dissertation §9.6).
@@ -97,6 +107,7 @@ pub struct AppendEntriesReply {
     pub outcome: AppendOutcome,
     /// The leader's timestamp, echoed from the request.
     pub stamp: Time,
+    pub asked_in: AskedIn,
 }
 
 /// The result of an AppendEntries. The paper uses a boolean, and takes the indexes from the pending call.
@@ -335,10 +346,10 @@ impl fmt::Display for Msg {
                 }
             },
             Msg::TimeoutNow(term) => write!(f, "term {term}, start an election now"),
-            Msg::RequestVoteReply(RequestVoteReply { term, granted: true }) => {
+            Msg::RequestVoteReply(RequestVoteReply { term, granted: true, .. }) => {
                 write!(f, "term {term}, granted")
             }
-            Msg::RequestVoteReply(RequestVoteReply { term, granted: false }) => {
+            Msg::RequestVoteReply(RequestVoteReply { term, granted: false, .. }) => {
                 write!(f, "term {term}, refused")
             }
             Msg::PreVote(PreVote { next_term: next, last_log_entry: last }) => {

@@ -271,7 +271,7 @@ impl NodeRole<Node> for Server {
     /// Handles a command given directly to this server, outside any client session.
     fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
         match user_command {
-            UserCommand::Store(command) => self.on_store_command(command, cx),
+            UserCommand::Store(command, _) => self.on_store_command(command, cx),
             UserCommand::AdminCommand(admin_command) => self.on_admin_command(admin_command, cx),
         }
     }
@@ -392,6 +392,20 @@ impl Protocol for Node {
 
     fn can_harm(command: &UserCommand) -> bool {
         matches!(command, UserCommand::AdminCommand(_))
+    }
+
+    fn accepts_command_now(&self, command: &UserCommand) -> Result<(), String> {
+        match (self, *command) {
+            (Node::Client(client), UserCommand::Store(_, Some(node)))
+                if node.number() > client.server_count =>
+            {
+                Err(tr!("there is no server {node}"))
+            }
+            (Node::Server(_) | Node::Printed(_), UserCommand::Store(_, Some(_))) => {
+                Err(tr!("only a client can ask another server").into())
+            }
+            _ => Ok(()),
+        }
     }
 
     fn view(&self) -> NodeView {

@@ -13,8 +13,8 @@ use super::rules::reasons;
 /// A command that the user can give to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UserCommand {
-    /// A read or a write: `put x 1`.
-    Store(Command),
+    /// A read or a write, and the server that a client asks first: `put x 1`, `put x 1 at n2`.
+    Store(Command, Option<NodeId>),
     /// A change of leadership or membership.
     AdminCommand(AdminCommand),
 }
@@ -87,7 +87,12 @@ impl FromStr for UserCommand {
 
     fn from_str(text: &str) -> Result<UserCommand, String> {
         match text.split_whitespace().next() {
-            Some(word) if STORE_KEYWORDS.contains(&word) => text.parse().map(UserCommand::Store),
+            Some(word) if STORE_KEYWORDS.contains(&word) => {
+                let (command, server) = text.split_once(" at n").unzip();
+                let server = server
+                    .map(|number| format!("n{}", number.trim_end()).parse().and_then(check_server));
+                Ok(UserCommand::Store(command.unwrap_or(text).parse()?, server.transpose()?))
+            }
             _ => text.parse().map(UserCommand::AdminCommand),
         }
     }
@@ -130,6 +135,6 @@ mod tests {
         for text in ["add n32", "voters", "voters n1 c1", "voters n1 n32", "remove n1 n2"] {
             assert!(text.parse::<UserCommand>().is_err(), "{text}");
         }
-        assert!(matches!("put x 1".parse(), Ok(UserCommand::Store(_))));
+        assert!(matches!("put x 1".parse(), Ok(UserCommand::Store(_, None))));
     }
 }

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use faultline_kit::jobs::JobMonitor;
 use faultline_sim::linearizability::{self, OpId, RequestRecord};
 use faultline_sim::practice::{Facts, Viewpoint};
-use faultline_sim::stage::Drawing;
+use faultline_sim::stage::{Drawing, SuggestedAction};
 use faultline_sim::view::SceneNode;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -67,6 +67,8 @@ pub struct RaftSpec {
     election_count: u64,
     /// The last time that a server started two elections less than the minimum election timeout apart.
     last_premature_election_at: Option<Time>,
+    /// Number of commands that the user has given.
+    command_count: u64,
     /// Number of requests answered.
     requests_answered: u64,
     /// Monitors the leader's optional job and checks the job's invariants.
@@ -175,6 +177,7 @@ impl Spec<Node> for RaftSpec {
             leadership: Leadership { leaderless_since: Some(world.now()), ..Leadership::default() },
             election_count: 0,
             last_premature_election_at: None,
+            command_count: 0,
             requests_answered: 0,
             job_monitor: JobMonitor::new(world),
             last_reply_violated_linearizability: false,
@@ -329,6 +332,14 @@ impl Spec<Node> for RaftSpec {
         crate::view::captions::node_caption(self, world, node)
     }
 
+    fn verbs(&self, world: &World<Node>, node: NodeId) -> Vec<SuggestedAction> {
+        crate::view::verbs::verbs(world, node, self.command_count + 1)
+    }
+
+    fn timeout(&self, world: &World<Node>) -> Span {
+        world.config().election_timeout_range().end
+    }
+
     fn is_undecided(&self, claim: &str) -> bool {
         claim == LINEARIZABLE && self.history.given_up().next().is_some()
     }
@@ -355,6 +366,7 @@ impl RaftSpec {
         self.history.now = world.now();
         let last = world.last();
         let Some(id) = last.node else { return Ok(()) };
+        self.command_count += u64::from(matches!(last.happening, StepKind::Asked));
 
         match last.happening {
             StepKind::Undelivered | StepKind::Held => Ok(()),

@@ -34,9 +34,9 @@ pub fn vary_sizes(setup: &mut Setup) {
     }
 }
 
-/// Returns whether a parameter configures Raft itself, rather than the leader's job or the failure detector.
+/// Returns whether a parameter configures Raft itself, rather than its clients, the leader's job or the failure detector.
 pub fn is_raft_protocol_param(param: &str) -> bool {
-    !["job", "fencing", "idempotent", "monotonic", "detector", "network"].contains(&param)
+    !["job", "fencing", "idempotent", "monotonic", "detector", "network", "quiet"].contains(&param)
 }
 
 /// Checks that the seeds of the full test run cover every valid combination of Raft's options. The default run uses

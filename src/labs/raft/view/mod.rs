@@ -4,3 +4,4 @@ pub mod captions;
 pub mod headlines;
 pub mod logs;
 pub mod panels;
+pub mod verbs;

@@ -215,6 +215,11 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         Span::from_secs(3)
     }
 
+    fn timeout(&self, world: &RetryWorld) -> Span {
+        let config = world.config();
+        if config.timeout > Span::ZERO { config.timeout } else { config.deadline }
+    }
+
     fn is_damage(&self, invariant: &str) -> bool {
         invariant == "done-once"
     }

@@ -159,6 +159,10 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         Span::from_secs(3)
     }
 
+    fn timeout(&self, world: &ShedWorld) -> Span {
+        world.config().user_timeout
+    }
+
     fn weakness(&self, world: &ShedWorld) -> Option<&'static str> {
         world.config().has_random_load().then_some(msg!("random bursts"))
     }

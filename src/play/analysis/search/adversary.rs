@@ -314,7 +314,9 @@ impl Adversary {
 
 /// Returns the parameters that may change while the lab runs.
 pub(super) fn live_params(lab: &'static Lab) -> impl Iterator<Item = &'static Param> {
-    lab.params.iter().filter(|param| param.live && !param.is_network_switch())
+    lab.params
+        .iter()
+        .filter(|param| param.live && !param.is_network_switch() && **param != faultline_kit::QUIET)
 }
 
 fn cut_or_heal(scene: &Scene, from: NodeId, to: NodeId) -> Input {

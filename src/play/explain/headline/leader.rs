@@ -22,7 +22,7 @@ pub fn leader(scene: &Scene) -> Option<NodeId> {
 }
 
 /// Returns whether the lab's nodes elect a leader.
-pub(super) fn has_leaders(lab: &Lab) -> bool {
+pub(crate) fn has_leaders(lab: &Lab) -> bool {
     lab.selectors.iter().any(|selector| selector.name == "leader")
 }
 

@@ -26,6 +26,7 @@ use crate::explain::narrate::capitalized_unless_name;
 pub use actions::suggested_actions;
 pub(crate) use audience::{audience_messages, user_noun};
 pub use count::CountText;
+pub(crate) use leader::has_leaders;
 pub use leader::leader;
 pub(crate) use need::{WORKS_AGAIN, note_without_requests, state_without_requests, unmet_need};
 pub use pacer::HeadlinePacer;

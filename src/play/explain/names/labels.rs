@@ -402,7 +402,7 @@ pub(crate) fn message_kind_label(kind: &str) -> MessageLabel {
         if matches!(&*words, "heartbeat" | "ping" | "ack") { Topic::Routine } else { Topic::Work };
     let is_reply =
         matches!(words.rsplit(' ').next(), Some("reply" | "answer" | "ack" | "ok" | "error"));
-    MessageLabel { text: kind_label(kind).into(), topic, is_reply }
+    MessageLabel { is_reply, ..MessageLabel::request(topic, kind_label(kind)) }
 }
 
 /// Returns the label of a playback speed: "20× slower" for 50 ms of simulated time per second.

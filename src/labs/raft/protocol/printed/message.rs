@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::protocol::labels;
 use crate::protocol::log::Term;
 use crate::protocol::message::{AppendEntries, RequestVote, RequestVoteReply};
 use faultline_sim::language::in_english;
@@ -53,8 +54,8 @@ impl Rpc {
     /// Returns the message's label on the stage.
     pub fn label(&self) -> MessageLabel {
         match &self.body {
-            RpcBody::RequestVote(_) => MessageLabel::request(Topic::Election, tr!("Vote for me?")),
-            RpcBody::RequestVoteReply(reply) => crate::protocol::labels::vote_label(reply.granted),
+            RpcBody::RequestVote(request) => labels::candidacy_label(request),
+            RpcBody::RequestVoteReply(reply) => labels::vote_label(reply),
             RpcBody::AppendEntries(request) if request.entries.is_empty() => {
                 MessageLabel::request(Topic::Routine, tr!("Heartbeat"))
             }
@@ -70,7 +71,7 @@ impl fmt::Display for Rpc {
             RpcBody::RequestVote(RequestVote { term, last_log_entry: last, .. }) => {
                 write!(f, "term {term}, and my log {}", in_english(|| last.describe_end()))
             }
-            RpcBody::RequestVoteReply(RequestVoteReply { term, granted }) => {
+            RpcBody::RequestVoteReply(RequestVoteReply { term, granted, .. }) => {
                 write!(f, "term {term}, {}", if *granted { "granted" } else { "refused" })
             }
             RpcBody::AppendEntries(request) => write!(f, "{request}"),

@@ -10,7 +10,7 @@ use crate::protocol::following::{report_appended, report_committed};
 use crate::protocol::kv::{Answer, Command, RequestId};
 use crate::protocol::log::{Entry, Index, Payload, Position, Term};
 use crate::protocol::message::{
-    AppendEntries, ClientReply, ClientRequest, Msg, Outcome, RequestVote, RequestVoteReply,
+    AppendEntries, AskedIn, ClientReply, ClientRequest, Msg, Outcome, RequestVote, RequestVoteReply,
 };
 use crate::protocol::node::{Durable, Node, Role, Server, ServerSet, Timer};
 use crate::protocol::service::Admission;
@@ -84,7 +84,7 @@ impl NodeRole<Node> for PrintedServer {
     /// Handles a command given directly to this server. No reply is sent.
     fn on_command(&mut self, user_command: UserCommand, cx: &mut Cx<'_, Node>) {
         let command = match user_command {
-            UserCommand::Store(command) => command,
+            UserCommand::Store(command, _) => command,
             UserCommand::AdminCommand(_) => {
                 use crate::protocol::rules::reasons;
                 return fire!(cx, RefuseOrder::AsPrinted);
@@ -178,7 +178,7 @@ impl PrintedServer {
             }
         }
 
-        RequestVoteReply { term: own, granted }
+        RequestVoteReply { term: own, granted, asked_in: AskedIn(term) }
     }
 
     /// The course's `handle_append_entries`. Returns its `success` flag.
