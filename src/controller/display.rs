@@ -130,7 +130,7 @@ impl RunDisplay {
                 );
             }
             Selection::Node(node) => scene.select_in_drawing(node),
-            Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {}
+            _ => {}
         }
         self.scene.update(scene);
     }

@@ -50,6 +50,12 @@ impl Controller {
     /// Applies inputs now, as a single user action. Skips inputs that have no effect, and shows an error if all are
     /// rejected.
     pub(crate) fn apply_inputs(&mut self, side: usize, inputs: &[Input]) {
+        if inputs.iter().any(|it| {
+            matches!(it, Input::Partition(_) | Input::Cut(..) | Input::Heal(..) | Input::HealAll)
+        }) {
+            self.draft_partition = None;
+        }
+
         let clock = format_clock(self.runs.clock());
         let earlier_run = self.session(0).run_id();
         let lab = self.session(side).lab();

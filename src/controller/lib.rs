@@ -12,6 +12,7 @@
 //! | `open`, `request`, `links` | starting from a URL; the links to what is shown |
 //! | `playback`, `pace`, `travel` | playing and seeking; speeds; moves to a moment |
 //! | `editing`, `markers`, `partition`, `new_run` | actions and undo; past actions; the partition editor; other scripts |
+//! | [`hands`] | the verbs of a selection, and the meaning of a drag on the picture |
 //! | `story` | the lab's story |
 //! | `selection`, `cursor` | what is selected or hovered; the diagram's keyboard cursor |
 //! | `comparison` | opening, preparing and closing comparisons |
@@ -24,6 +25,7 @@ mod cursor;
 mod descriptions;
 mod display;
 mod editing;
+pub mod hands;
 mod host;
 mod links;
 mod markers;
@@ -59,7 +61,7 @@ pub use pace::{Pace, SPEEDS, ZOOM_LEVELS, window_start};
 pub use partition::{PartitionDraft, PartitionEdit, PartitionPreset};
 pub use playback::Playback;
 pub use request::{LabRequest, StoryRequest};
-pub use selection::{Selection, SelectionState};
+pub use selection::{Selection, SelectionState, is_split};
 pub use shared::Shared;
 pub use story::{Preferences, StoryBar};
 pub use travel::Direction;

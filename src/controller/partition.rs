@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use faultline_sim::view::SceneNode;
+use faultline_diagrams::ring_picture::NO_GROUP;
 use faultline_sim::{Condition, Input, Look, NodeId, Scene, tr};
 
+use crate::hands::network::is_client;
 use crate::{Controller, Shared};
 
 /// A draft partition: each node's group, shown as a letter.
@@ -34,28 +35,28 @@ impl PartitionDraft {
     /// Returns the letter of a node's group, or a dash for a node in no group.
     pub fn group_letter(&self, node: NodeId) -> Option<char> {
         self.group_by_node.get(&node).map(|&group| match group {
-            PartitionDraft::BRIDGE_GROUP => '–',
+            PartitionDraft::BRIDGE_GROUP => NO_GROUP,
             group => char::from(b'A' + group),
         })
     }
 
-    /// Returns whether two nodes are in different groups.
-    pub fn are_in_different_groups(&self, a: NodeId, b: NodeId) -> bool {
-        let group = |node: NodeId| {
-            self.group_by_node.get(&node).filter(|&&group| group != PartitionDraft::BRIDGE_GROUP)
-        };
-        group(a).zip(group(b)).is_some_and(|(a, b)| a != b)
+    /// Returns each node with the [letter](Self::group_letter) of its group.
+    pub fn letters(&self) -> Vec<(NodeId, char)> {
+        self.group_by_node
+            .keys()
+            .filter_map(|node| Some((*node, self.group_letter(*node)?)))
+            .collect()
     }
 
     /// Says in a sentence which group a node is in.
     pub(crate) fn describe_group(&self, node: NodeId) -> Option<String> {
         self.group_letter(node).map(|letter| match letter {
-            '–' => tr!("{node} is in no group: reaches both sides."),
+            NO_GROUP => tr!("{node} is in no group: reaches both sides."),
             letter => tr!("{node} is in group {letter}."),
         })
     }
 
-    /// Moves a node to the next group. A node that is not in the draft yet, such as a client, joins the first group.
+    /// Moves a node to the next group.
     fn move_to_next_group(&mut self, node: NodeId) {
         let next = self
             .group_by_node
@@ -75,6 +76,7 @@ impl PartitionDraft {
         }
 
         groups.retain(|group| !group.is_empty());
+        groups.iter_mut().for_each(|group| group.sort_by_key(|node| !node.is_member()));
         match groups.split_first() {
             Some((first, rest)) if !rest.is_empty() && self.one_way => {
                 let others = || rest.iter().flatten();
@@ -151,24 +153,19 @@ impl Controller {
                 .notifier
                 .show_error(tr!("all nodes are in one group; put some into another"));
         }
-        self.draft_partition = None;
         self.apply_inputs(side, inputs);
     }
 }
 
-fn server_ids(scene: &Scene) -> Vec<NodeId> {
-    let member = |node: &&SceneNode| node.view.look != Look::Client;
-    scene.nodes.iter().filter(member).map(|node| node.id).collect()
-}
-
-/// Returns a draft with all servers in one group.
+/// Returns a draft with all nodes in one group.
 fn single_group_draft(scene: &Scene) -> PartitionDraft {
-    PartitionDraft::new(server_ids(scene).into_iter().map(|id| (id, 0)))
+    PartitionDraft::new(scene.nodes.iter().map(|node| (node.id, 0)))
 }
 
 /// Returns the groups of a preset partition.
 fn groups_for_preset(scene: &Scene, preset: PartitionPreset) -> PartitionDraft {
-    let members = server_ids(scene);
+    let (clients, members): (Vec<NodeId>, Vec<NodeId>) =
+        scene.nodes.iter().map(|node| node.id).partition(|id| is_client(scene, *id));
     let leader = scene
         .nodes
         .iter()
@@ -194,7 +191,12 @@ fn groups_for_preset(scene: &Scene, preset: PartitionPreset) -> PartitionDraft {
         Some(bridge) if bridge == id => PartitionDraft::BRIDGE_GROUP,
         Some(_) | None => u8::from(!apart.contains(&id)),
     };
-    let mut groups = PartitionDraft::new(members.iter().map(|&id| (id, group(id))));
+
+    // Each side gets clients, unless the leader is to be alone.
+    let is_alone =
+        matches!(preset, PartitionPreset::IsolateLeader | PartitionPreset::LeaderCannotReceive);
+    let clients = clients.into_iter().zip([u8::from(is_alone), 1].into_iter().cycle());
+    let mut groups = PartitionDraft::new(members.iter().map(|&id| (id, group(id))).chain(clients));
     groups.one_way = preset == PartitionPreset::LeaderCannotReceive;
     groups
 }

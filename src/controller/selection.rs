@@ -2,9 +2,10 @@
 
 use faultline_diagrams::Cursor;
 use faultline_play::explain::names::words::SceneExt;
-use faultline_sim::stage::Request;
+use faultline_sim::stage::{ClickAction, Request};
 use faultline_sim::{MsgId, NodeId, Scene, StepIndex, Time, tr};
 
+use crate::hands::network;
 use crate::{Controller, Effect, FocusTarget, Redraw, SelectionMsg};
 
 /// The item selected on the stage.
@@ -21,9 +22,35 @@ pub enum Selection {
     Message(MsgId),
     /// A request that is queued or being processed at a node.
     Request(Request),
+    /// The crack between the sides of a partition.
+    Crack,
 }
 
 impl Selection {
+    /// Returns what a click selects, unless it applies an input.
+    pub fn of_click(action: &ClickAction) -> Selection {
+        match *action {
+            ClickAction::Do(_) => Selection::Nothing,
+            ClickAction::Node(node) => Selection::Node(node),
+            ClickAction::Link(a, b) => Selection::Link(a, b),
+            ClickAction::Message(id) => Selection::Message(id),
+            ClickAction::Request(request) => Selection::Request(request),
+            ClickAction::Crack => Selection::Crack,
+        }
+    }
+
+    /// Returns the click that makes this selection.
+    pub fn click(self) -> Option<ClickAction> {
+        Some(match self {
+            Selection::Nothing => return None,
+            Selection::Node(node) => ClickAction::Node(node),
+            Selection::Link(a, b) => ClickAction::Link(a, b),
+            Selection::Message(id) => ClickAction::Message(id),
+            Selection::Request(request) => ClickAction::Request(request),
+            Selection::Crack => ClickAction::Crack,
+        })
+    }
+
     /// Returns whether the link between these nodes is selected.
     pub fn is_link(self, a: NodeId, b: NodeId) -> bool {
         self == Selection::Link(a, b) || self == Selection::Link(b, a)
@@ -138,7 +165,7 @@ impl Controller {
         }
     }
 
-    /// Clears the selection if the selected message, request or node no longer exists.
+    /// Clears the selection if the selected message, request, crack or node no longer exists.
     pub(crate) fn clear_stale_selection(&mut self) {
         let side = self.selection.selected_run;
         let scene = &self.displays[side].scene;
@@ -153,9 +180,16 @@ impl Controller {
                 replica.map_or(Selection::Nothing, |node| Selection::Node(node.id))
             }
             Selection::Request(request) if !is_at_server(scene, request) => Selection::Nothing,
+            Selection::Crack if !is_split(scene) => Selection::Nothing,
             current => current,
         };
     }
+}
+
+/// Returns whether the servers of a network are split into sides.
+pub fn is_split(scene: &Scene) -> bool {
+    let has_server = |side: &&Vec<NodeId>| side.iter().any(|it| !network::is_client(scene, *it));
+    network::sides(scene).iter().filter(has_server).count() > 1
 }
 
 pub fn is_in_flight(scene: &Scene, id: MsgId) -> bool {

@@ -33,6 +33,8 @@ pub struct StoryState {
     /// Whether the story has its own bar. In frames and links to other runs, it is only the dock's first button.
     has_bar: bool,
     shows_hint: bool,
+    /// Whether the hint was still to be shown when the lab opened.
+    is_first_visit: bool,
     preferences: Preferences,
 }
 
@@ -66,10 +68,13 @@ impl StoryState {
             // The story would replace the run that the URL asks for.
             _ => None,
         };
+
+        let shows_hint = request.is_bare() && !preferences.has_seen_hint;
         StoryState {
             has_bar: progress.is_some() && request != StoryRequest::None && host.is_none(),
             progress,
-            shows_hint: request.is_bare() && !preferences.has_seen_hint,
+            shows_hint,
+            is_first_visit: shows_hint,
             preferences,
         }
     }
@@ -93,7 +98,7 @@ pub struct StoryBar<'a> {
     pub next: NextMove,
     /// How long the current stop stays, in milliseconds, if the story then continues by itself.
     pub hold_ms: Option<f64>,
-    /// Whether to show the hint about selecting.
+    /// Whether to show the hint about selecting and drawing.
     pub shows_hint: bool,
 }
 
@@ -104,9 +109,9 @@ impl Controller {
         self.story_progress().filter(|it| is_followed && it.is_shown(self.session(0)))
     }
 
-    /// Returns the bar of a followed story, unless the dock is needed for a selection.
+    /// Returns the bar of a followed story, unless the partition editor is open.
     pub fn story_bar(&self) -> Option<StoryBar<'_>> {
-        if self.selection.selection != Selection::Nothing || self.draft_partition.is_some() {
+        if self.draft_partition.is_some() {
             return None;
         }
 
@@ -120,6 +125,11 @@ impl Controller {
             hold_ms,
             shows_hint: self.story.shows_hint,
         })
+    }
+
+    /// Returns whether *Explore* shows the hint. It stays for the whole visit, so that the picture does not move.
+    pub fn explores_with_hint(&self) -> bool {
+        self.story.is_first_visit && self.story.is_explored()
     }
 
     /// Returns whether the learner was following the story until an action of their own.
@@ -169,6 +179,11 @@ impl Controller {
     pub(crate) fn handle_story(&mut self, message: StoryMsg) {
         let Some(position) = self.story_progress().map(StoryProgress::position) else { return };
 
+        // A selection's verbs would cover what the story shows.
+        if self.story.has_bar {
+            self.selection.selection = Selection::Nothing;
+        }
+
         match message {
             StoryMsg::Advance => self.advance_story(),
             StoryMsg::ReturnTo(stop) => {
@@ -177,13 +192,13 @@ impl Controller {
             StoryMsg::Restart => self.jump_in_story(StoryProgress::restart),
             StoryMsg::Explore(explores) => {
                 self.story.preferences.explores = explores;
+                self.story.preferences.has_seen_hint |= self.story.is_first_visit;
                 self.effects.push(Effect::Remember(self.story.preferences));
 
                 if explores {
                     self.stop_playing_story();
                     self.effects.push(Effect::Focus(FocusTarget::FirstAction));
                 } else {
-                    self.select(0, Selection::Nothing);
                     self.handle_story(StoryMsg::ReturnTo(position));
                     self.effects.push(Effect::Focus(FocusTarget::StoryButton));
                 }

@@ -3,6 +3,7 @@
 mod comparison;
 mod editing;
 mod frames;
+mod gestures;
 mod headlines;
 mod lessons;
 mod linked_moments;
@@ -16,3 +17,4 @@ mod settings;
 mod story;
 mod talks;
 mod tasks;
+mod verbs;

@@ -40,7 +40,8 @@ fn a_sixth_server_joins_the_majority_of_the_learners_partition() {
         let [(time, Input::Partition(groups))] = &inputs(&player)[..] else {
             panic!("no partition")
         };
-        assert_eq!((*time, groups[0].len(), groups[1].len()), (Time(2_000_000), 2, 4));
+        // Each side also has a client.
+        assert_eq!((*time, groups[0].len(), groups[1].len()), (Time(2_000_000), 2 + 1, 4 + 1));
 
         player.send(PlaybackMsg::Seek(Time(1_999_000)));
         assert!(groups[0].contains(&player.session().find("leader").unwrap()));
