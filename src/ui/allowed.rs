@@ -49,10 +49,16 @@ impl AllowedActions {
             || verbs().all(|it| it != Verb::Set) && verbs().any(|it| it != Verb::Partition)
     }
 
+    /// Returns whether any of a node's commands is allowed.
+    pub fn has_commands_for(&self, lab: &'static Lab, node: NodeId) -> bool {
+        lab.commands_of(node).iter().any(|it| self.includes_own(Verb::Command, node, it))
+    }
+
     /// Returns whether the dialog with further actions has any for a node.
     pub fn has_more_for(&self, lab: &'static Lab, node: NodeId) -> bool {
         let verbs = [Verb::Fire, Verb::Slow, Verb::SlowDisk, Verb::Skew];
         verbs.into_iter().any(|verb| self.includes_at(verb, node))
+            || self.has_commands_for(lab, node)
             || lab.faults_of(node).iter().any(|fault| self.includes_own(Verb::Fault, node, fault))
     }
 }

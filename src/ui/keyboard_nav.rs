@@ -1,74 +1,37 @@
 //! Keyboard navigation on the stage and keyboard actions on the selection, shared by all pages with a stage.
 
-use faultline_controller::Message;
+use faultline_controller::hands::{VerbKind, verbs};
+use faultline_controller::{Message, is_split};
 use faultline_diagrams::{Ring, Seat};
 use faultline_kit::Lab;
+use faultline_play::Session;
 use faultline_play::explain::names::words::{SceneExt, describe_link, describe_node};
 use faultline_sim::stage::Request;
-use faultline_sim::view::SceneLink;
 use faultline_sim::{Condition, Input, NodeId, Scene, msg, tr};
 
 use super::browser;
-use super::dock::{cut_both_directions, drop_request_input, isolation_inputs};
 use super::state::{Msg, Selection, SelectionMsg};
 
-/// The inputs for a shortcut, or a message that explains why it does not apply.
-pub type KeyAction = Result<Vec<Input>, &'static str>;
-
-/// Crashes or restarts the selected node. If no node is selected and all nodes are down, restarts the first node.
-pub fn kill_or_restart(scene: &Scene, selection: Selection) -> KeyAction {
-    let down = |node: NodeId| node_condition(scene, node) == Some(Condition::Down);
-    match (selection.node(), scene.nodes.first()) {
-        (Some(node), _) if down(node) => Ok(vec![Input::Restart(node)]),
-        (Some(node), _) => Ok(vec![Input::Crash(node)]),
-        (None, Some(first)) if scene.nodes.iter().all(|node| down(node.id)) => {
-            Ok(vec![Input::Restart(first.id)])
-        }
-        (None, _) => Err(tr!("select the node to kill first")),
+/// Returns the inputs of the selection's verb of this kind, or else what to select.
+pub fn inputs_for_key(
+    session: &Session,
+    scene: &Scene,
+    selection: Selection,
+    kind: VerbKind,
+) -> Result<Vec<Input>, &'static str> {
+    if let Some(verb) = verbs(session, scene, selection).into_iter().find(|it| it.kind == kind) {
+        return Ok(verb.inputs);
     }
-}
 
-pub fn pause_or_resume(scene: &Scene, selection: Selection) -> KeyAction {
-    let node = selection.node().ok_or(tr!("select the node to pause first"))?;
-    let paused = node_condition(scene, node) == Some(Condition::Paused);
-    Ok(vec![if paused { Input::Resume(node) } else { Input::Pause(node) }])
-}
-
-/// Cuts or heals the selected link, or all links of the selected node.
-pub fn cut_or_heal(scene: &Scene, selection: Selection) -> KeyAction {
-    match selection {
-        Selection::Link(a, b) => Ok(match cut_both_directions(scene, a, b) {
-            Some(cut) => vec![cut],
-            None => vec![Input::Heal(a, b), Input::Heal(b, a)],
-        }),
-        Selection::Node(node) => Ok(match isolation_inputs(scene, node) {
-            cuts if cuts.is_empty() => heal_links_of(scene, node),
-            cuts => cuts,
-        }),
-        Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {
-            Err(tr!("select the link to cut first (L cycles through them)"))
-        }
-    }
-}
-
-fn heal_links_of(scene: &Scene, node: NodeId) -> Vec<Input> {
-    let is_cut_link_of_node =
-        |link: &&SceneLink| link.cut && (link.from == node || link.to == node);
-    scene
-        .links
-        .iter()
-        .filter(is_cut_link_of_node)
-        .map(|link| Input::Heal(link.from, link.to))
-        .collect()
-}
-
-pub fn drop_message(selection: Selection) -> KeyAction {
-    match selection {
-        Selection::Message(id) => Ok(vec![Input::Drop(id)]),
-        Selection::Request(request) => Ok(vec![drop_request_input(request)]),
-        Selection::Nothing | Selection::Node(_) | Selection::Link(..) => {
-            Err(tr!("select the message to drop first (M cycles through them)"))
-        }
+    let are_all_down = scene.nodes.iter().all(|node| node.condition == Condition::Down);
+    match (kind, scene.nodes.first()) {
+        (VerbKind::Kill, Some(first)) if are_all_down => Ok(vec![Input::Restart(first.id)]),
+        (VerbKind::Kill, _) => Err(tr!("select the node to kill first")),
+        // The refusal says that the node is down.
+        (VerbKind::Pause, _) if let Some(node) = selection.node() => Ok(vec![Input::Pause(node)]),
+        (VerbKind::Pause, _) => Err(tr!("select the node to pause first")),
+        (VerbKind::Cut, _) => Err(tr!("select the link to cut first (L cycles through them)")),
+        _ => Err(tr!("select the message to drop first (M cycles through them)")),
     }
 }
 
@@ -85,26 +48,28 @@ pub fn command_target(selection: Selection, lab: &Lab) -> Result<NodeId, &'stati
 pub fn anchor_node(selection: Selection) -> Option<NodeId> {
     match selection {
         Selection::Node(node) | Selection::Link(node, _) => Some(node),
-        Selection::Nothing | Selection::Message(_) | Selection::Request(_) => None,
+        _ => None,
     }
-}
-
-fn node_condition(scene: &Scene, node: NodeId) -> Option<Condition> {
-    scene.node(node).map(|node| node.condition)
 }
 
 // ---- moving the selection ----
 
 /// Returns the next link of the selected node. If a link is selected, cycles through the links of `around`, the most
-/// recently selected node.
-pub fn next_link(ring: &Ring, selection: Selection, around: Option<NodeId>) -> Option<Selection> {
+/// recently selected node. A crack comes last.
+pub fn next_link(
+    scene: &Scene,
+    ring: &Ring,
+    selection: Selection,
+    around: Option<NodeId>,
+) -> Option<Selection> {
     let of_node = match selection {
         Selection::Node(node) => Some(node),
         Selection::Link(a, b) => around.filter(|node| [a, b].contains(node)).or(Some(a)),
-        Selection::Nothing | Selection::Message(_) | Selection::Request(_) => None,
+        _ => None,
     };
     let links = ring.ties.iter().filter(|tie| of_node.is_none_or(|n| tie.a == n || tie.b == n));
-    next_after(links.map(|tie| Selection::Link(tie.a, tie.b)), selection)
+    let crack = is_split(scene).then_some(Selection::Crack);
+    next_after(links.map(|tie| Selection::Link(tie.a, tie.b)).chain(crack), selection)
 }
 
 /// Returns the next message in flight. After the last message come the requests held by servers.
@@ -146,11 +111,15 @@ pub fn node_by_number(scene: &Scene, number: u8) -> Option<Selection> {
     scene.nodes.get(usize::from(number) - 1).map(|node| Selection::Node(node.id))
 }
 
-/// Returns the node or the link whose button has the focus.
+/// Returns the node, the crack or the link whose button has the focus.
 pub fn focused_part() -> Option<Selection> {
     let button = browser::focused_element()?;
     if let Some(node) = button.get_attribute("data-node") {
         return node.parse().ok().map(Selection::Node);
+    }
+
+    if button.has_attribute("data-crack") {
+        return Some(Selection::Crack);
     }
 
     let link = button.get_attribute("data-link")?;
@@ -167,6 +136,7 @@ pub fn selection_selector(selection: Selection) -> Option<String> {
         }
         Selection::Message(id) => Some(format!("[data-hit=\"{id}\"]")),
         Selection::Request(_) => Some("[data-request]".to_string()),
+        Selection::Crack => Some("[data-crack]".to_string()),
         Selection::Nothing => None,
     }
 }
@@ -179,6 +149,7 @@ pub fn describe_selection(lab: &Lab, scene: &Scene, selection: Selection) -> Str
             tr!("{clause}.", clause = describe_node(lab, scene, node))
         }),
         Selection::Link(a, b) => tr!("{clause}.", clause = describe_link(lab, scene, a, b)),
+        Selection::Crack => tr!("{clause}.", clause = tr!("Network split")),
         Selection::Message(id) => tr!("Message {number} is selected.", number = id.0),
         Selection::Request(Request { node, number, .. }) => {
             tr!("Request {number} at {node} is selected.", node = lab.node_in_sentence(node))
@@ -191,7 +162,7 @@ pub const NO_NODE_FOR_GROUP_ERROR: &str = msg!("select the node to put into a gr
 pub const NO_LINK_ERROR: &str = msg!("there are no links here");
 pub const NO_MESSAGE_ERROR: &str = msg!("no message is in flight");
 
-/// Selector of the dock's first action button.
+/// Selector of the first verb of the selection, or else of the dock's first button.
 pub const FIRST_ACTION_SELECTOR: &str = "[data-dock] button:not(:disabled, .done)";
 
 /// Returns whether the focus is in the dock, where the next render may remove the focused button.

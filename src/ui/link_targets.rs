@@ -5,7 +5,7 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 use faultline_picture::DrawnLink;
 
 use crate::number::svg_polyline_path;
-use crate::state::{Msg, Selection, SelectionMsg};
+use crate::state::{Msg, Selection, SelectionMsg, select_on_right_click};
 
 /// Renders a finger-wide band along each link. Narrow bands lie above them, so that the nearer of two links wins.
 pub fn render_link_targets(
@@ -19,8 +19,9 @@ pub fn render_link_targets(
             event.stop_propagation();
             Msg::from(SelectionMsg::Select(Selection::Link(a, b)))
         });
+        let oncontextmenu = select_on_right_click(Selection::Link(a, b), dispatch);
         let d = svg_polyline_path(&path.iter().map(|at| (at.x, at.y)).collect::<Vec<_>>());
-        html! { <path class={classes!(width, selection.is_link(a, b).then_some("selected"))} {d} {onclick} /> }
+        html! { <path class={classes!(width, selection.is_link(a, b).then_some("selected"))} {d} {onclick} {oncontextmenu} /> }
     };
 
     let bands = ["wide", "narrow"]

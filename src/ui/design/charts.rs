@@ -200,6 +200,6 @@ impl ChartsTab {
 fn selected_node(selection: Selection) -> Option<NodeId> {
     match selection {
         Selection::Node(node) | Selection::Link(_, node) => Some(node),
-        Selection::Nothing | Selection::Message(_) | Selection::Request(_) => None,
+        _ => None,
     }
 }

@@ -100,9 +100,7 @@ impl DesignContext {
         match self.selection {
             Selection::Node(node) => FormSubject::Part(node),
             Selection::Link(from, to) => FormSubject::Call(from, to),
-            Selection::Nothing | Selection::Message(_) | Selection::Request(_) => {
-                FormSubject::Whole
-            }
+            _ => FormSubject::Whole,
         }
     }
 

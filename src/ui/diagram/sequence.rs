@@ -7,12 +7,11 @@ use yew::prelude::{
 use faultline_controller::{Shared, join_phrases};
 use faultline_diagrams::sequence::{EventKind, RowContent, Sequence, SequenceRow};
 use faultline_play::explain::names::words::{SceneExt, format_clock};
-use faultline_sim::{Condition, Look, NodeId, Scene, tr};
+use faultline_sim::{Condition, Look, NodeId, Scene, Topic, tr};
 
 use crate::browser;
 use crate::number::decimal;
 use crate::panels::EventDescription;
-use crate::stage::topic_class;
 use crate::state::{Msg, PanelMsg, PlaybackMsg};
 use crate::widgets::Icon;
 
@@ -175,5 +174,14 @@ impl SequenceViewProps {
                 <span class={classes!("sign", tone)}>{ icon.html() }</span><b>{ text.to_string() }</b>
             </span>
         }
+    }
+}
+
+/// Returns the class that colours a message.
+fn topic_class(topic: Topic) -> &'static str {
+    match topic {
+        Topic::Routine => "routine",
+        Topic::Work => "work",
+        Topic::Election => "election",
     }
 }

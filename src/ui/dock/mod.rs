@@ -1,8 +1,10 @@
-//! The dock below the stage: suggested actions and main settings, or the actions for the current selection.
+//! The dock below the stage: suggested actions and main settings. On a phone, the verbs of a selection replace them.
 
-mod selection;
+mod options;
+mod partition;
 mod settings;
 mod story;
+mod verbs;
 mod waiting;
 
 use yew::prelude::{
@@ -20,14 +22,15 @@ use faultline_sim::{Input, Scene, msg, tr};
 use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::number::px;
-use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, Selection, StoryMsg};
+use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, StoryMsg};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 
-pub use selection::{cut_both_directions, drop_request_input, isolation_inputs};
+use options::MenuSettings;
 pub use settings::DockSettings;
-use settings::{InlineSettings, MenuSettings};
-pub use story::StoryBar;
+use settings::InlineSettings;
+pub use story::{StoryBar, invitation};
+pub use verbs::{VerbRow, Verbs};
 pub use waiting::WaitingControls;
 
 /// The label of the button that opens the partition editor, unless a suggested action has the same one.
@@ -37,7 +40,8 @@ const SPLIT: &str = msg!("Split the network");
 #[derive(Clone, PartialEq, Properties)]
 pub struct DockProps {
     pub scene: Shared<Scene>,
-    pub selection: Selection,
+    /// The verbs of the selection, if there is no room for them in the picture.
+    pub verbs: Option<Verbs>,
     pub groups: Option<Shared<PartitionDraft>>,
     /// The design editor's buttons, which replace all suggested actions except the story's.
     pub tools: Option<Html>,
@@ -85,22 +89,16 @@ pub fn Dock(props: &DockProps) -> Html {
     let props = &props;
     let onpointerover =
         move |event: PointerEvent| *can_hover.borrow_mut() = event.pointer_type() != "touch";
-    let (mode, content) = match (&props.groups, props.selection) {
-        (None, Selection::Nothing) => ("idle", props.render_without_selection()),
+    let (mode, content) = match (&props.groups, &props.verbs) {
+        (Some(groups), _) => ("busy", partition::partition_editor(props, groups)),
+        (None, None) => ("idle", props.render_suggestions()),
         // A task's buttons stay visible while something is selected.
-        (None, _) if props.is_task => {
+        (None, Some(verbs)) if props.is_task => {
             let offers =
                 props.suggested_actions.iter().map(|action| props.action_button(action, false));
-            (
-                "busy",
-                html! { <>{ selection::render_selection_actions(props) }<>{ for offers }</>{ props.moves.clone() }</> },
-            )
+            ("busy", html! { <>{ verbs.render() }<>{ for offers }</>{ props.moves.clone() }</> })
         }
-        // In the design editor, the side panel's form already has the actions for the selection.
-        (None, Selection::Node(_) | Selection::Link(..)) if props.tools.is_some() => {
-            ("idle", props.render_without_selection())
-        }
-        (None | Some(_), _) => ("busy", selection::render_selection_actions(props)),
+        (None, Some(verbs)) => ("busy", verbs.render()),
     };
 
     // Tall settings give way to a selection's buttons, but their height stays, so that the picture does not grow.
@@ -169,8 +167,8 @@ impl DockProps {
         }
     }
 
-    /// Renders the dock when nothing is selected. Items that do not fit go into its menu.
-    fn render_without_selection(&self) -> Html {
+    /// Renders the suggested actions and the settings. Items that do not fit go into its menu.
+    fn render_suggestions(&self) -> Html {
         let (count, shows_split) = self.button_counts();
         let (shown, others) =
             self.suggested_actions.split_at(count.min(self.suggested_actions.len()));

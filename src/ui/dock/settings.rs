@@ -1,18 +1,15 @@
-//! The settings in the dock and in its menu.
+//! The settings in the dock.
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
-use faultline_kit::{Lab, NETWORK, Param, Setup, VariantKind};
+use faultline_kit::{Lab, NETWORK, Param, Setup};
 use faultline_play::explain::names::labels::choice_label;
+use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::translate;
-use faultline_sim::{Input, msg, tr};
+use faultline_sim::{Input, tr};
 
-use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg};
-use crate::widgets::menu::{MenuItem, segmented_control};
+use crate::state::{Edit, Msg, NotifyMsg};
 use crate::widgets::{Icon, Setting, group_params};
-
-/// Maximum number of settings in the dock and its menu combined. The rest are under "All settings".
-const MAX_VISIBLE_SETTINGS: usize = 6;
 
 #[derive(Clone, PartialEq)]
 pub struct DockSettings {
@@ -36,7 +33,7 @@ impl DockSettings {
     }
 
     /// Renders a setting. Changing a live parameter affects the current run. Any other parameter replays the run.
-    fn render_setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
+    pub(super) fn render_setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
         let can_replay = self.setup.is_some();
         let onchange = self.dispatch.reform(
             move |changed: Result<(&'static Param, u64), String>| match changed {
@@ -59,8 +56,8 @@ impl DockSettings {
         });
 
         html! {
-            <div {key} class="replayable">
-                <Setting lab={self.lab} {params} {onchange} />
+            <div {key} class="replayable" title={AuthorText::new(translate(params[0].0.meaning)).to_plain()}>
+                <Setting lab={self.lab} params={params.clone()} {onchange} />
                 if let Some(onclick) = replay {
                     <button type="button" class="button small raised" {onclick}>
                         { Icon::Restart.html() }{ tr!("Replay with this value") }
@@ -120,46 +117,6 @@ impl DockSettings {
             </div>
         })
     }
-
-    fn open_setup_dialog_callback(&self) -> Callback<MouseEvent> {
-        self.dispatch.reform(|_| Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Setup))))
-    }
-
-    /// Renders the variant selector. "With a bug" opens the setup dialog, which explains each bug.
-    fn variant_selector(&self, setup: &Setup) -> Html {
-        let variants = setup.lab().variants;
-        let kinds = [
-            (VariantKind::Corrected, msg!("Corrected")),
-            (VariantKind::AsPrinted, msg!("As printed")),
-            (VariantKind::Mutation, msg!("With a bug")),
-        ];
-
-        let kinds = kinds
-            .into_iter()
-            .filter(|(kind, _)| variants.iter().any(|variant| variant.kind == *kind));
-        let present = setup.clone();
-        let choose = self.dispatch.reform(move |kind| {
-            let mut setup = present.clone();
-            let variant = variants
-                .iter()
-                .find(|variant| variant.kind == kind && kind != VariantKind::Mutation);
-            match variant
-                .map(|variant| setup.set_variant(variant.name).and_then(|()| setup.start()))
-            {
-                Some(Ok(_)) => Msg::from(Edit::ReplayWithSetup(setup)),
-                Some(Err(why)) => Msg::Notify(NotifyMsg::ShowError(why)),
-                None => Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Setup))),
-            }
-        });
-
-        html! {
-            <>
-                <p class="eyebrow">{ tr!("program code" => "Code") }</p>
-                { segmented_control(tr!("program code" => "Code"), kinds, &setup.variant().kind, &choose) }
-                <hr />
-            </>
-        }
-    }
 }
 
 /// Properties of [`InlineSettings`].
@@ -188,55 +145,4 @@ pub fn InlineSettings(props: &InlineSettingsProps) -> Html {
         return crate::widgets::empty_view();
     }
     html! { <div class="dock-settings act-load">{ for shown }</div> }
-}
-
-/// Properties of [`MenuSettings`].
-#[derive(PartialEq, Properties)]
-pub struct MenuSettingsProps {
-    pub settings: DockSettings,
-    pub in_dock: usize,
-}
-
-/// The contents of the dock's menu: the variant, the seed, and the remaining settings. `in_dock` is the number of
-/// settings that the dock itself shows.
-#[component]
-pub fn MenuSettings(props: &MenuSettingsProps) -> Html {
-    let MenuSettingsProps { settings, in_dock } = props;
-    let others = settings
-        .setup
-        .iter()
-        .flat_map(|setup| setup.lab().params.iter().map(|param| (param, setup.param(param.name))));
-    let others = others
-        .filter(|(param, _)| !param.is_network_switch())
-        .filter(|(param, _)| settings.live_params.iter().all(|(live, _)| live.name != param.name));
-    let all: Vec<_> = settings.live_params.iter().copied().chain(others).collect();
-    let shown = group_params(&all)
-        .into_iter()
-        .take(MAX_VISIBLE_SETTINGS)
-        .skip(group_params(&settings.live_params).len().min(*in_dock));
-
-    let reseed = |setup: &Setup| {
-        let setup = setup.clone();
-        settings.dispatch.reform(move |_: MouseEvent| {
-            let mut setup = setup.clone();
-            setup.seed = (js_sys::Math::random() * 10_000.0) as u64;
-            Msg::from(Edit::ReplayWithSetup(setup))
-        })
-    };
-
-    html! {
-        <>
-            { settings.setup.as_ref().map(|setup| settings.variant_selector(setup)) }
-            <div>{ for shown.map(|params| settings.render_setting(params)) }</div>
-            if let Some(setup) = &settings.setup {
-                { MenuItem::new(Icon::Sliders, tr!("All settings")).into_button(settings.open_setup_dialog_callback()) }
-                <hr />
-                {
-                    MenuItem::new(Icon::Restart, tr!("New random seed"))
-                        .with_note(tr!("now {seed}", seed = setup.seed))
-                        .into_button(reseed(setup))
-                }
-            }
-        </>
-    }
 }

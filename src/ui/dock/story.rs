@@ -12,6 +12,15 @@ use crate::sequence::StoryEnd;
 use crate::state::{Layout, Msg, PlaybackMsg, StoryMsg};
 use crate::widgets::{Icon, render_prose};
 
+/// Returns the hint of a first visit. A finger draws only in the partition editor.
+pub fn invitation() -> &'static str {
+    if crate::browser::has_mouse() {
+        tr!("Select anything to break it, or draw a line to cut the network.")
+    } else {
+        tr!("Select any node or link in the picture to break it.")
+    }
+}
+
 pub struct StoryBar<'a> {
     pub state: faultline_controller::StoryBar<'a>,
     pub session: &'a Session,
@@ -109,7 +118,7 @@ impl StoryBar<'_> {
                     <span class="part-name">{ part.map(Part::title) }</span>
                     if self.state.shows_hint {
                         { " " }
-                        <span class="invitation">{ tr!("Select any node or link in the picture to break it.") }</span>
+                        <span class="invitation">{ invitation() }</span>
                     }
                 </p>
             },

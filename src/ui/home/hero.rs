@@ -1,4 +1,4 @@
-//! The top of the front page: a cluster of five Raft servers, run by the real engine. The visitor can kill the leader.
+//! The top of the front page: a cluster of five Raft servers, run by the real engine. The visitor can kill and split them.
 
 use gloo_render::AnimationFrame;
 use yew::prelude::*;
@@ -11,6 +11,7 @@ use faultline_sim::{Condition, Input, Span, Time, tr};
 use crate::browser::{self, VisibilityObserver};
 use crate::chunk::AnyChunk;
 use crate::labs;
+use crate::pictures::Hands;
 use crate::player::{RunView, ViewOptions};
 use crate::route::{find_listing, lab_hash};
 use crate::stage::{RingStage, RingStageProps};
@@ -188,7 +189,9 @@ impl Component for Hero {
                             </button>
                             <span role="status">
                                 {
-                                    if session.is_untouched() {
+                                    if session.is_untouched() && browser::has_mouse() {
+                                        tr!("Five Raft servers. Pick one to kill it, or draw a line between them.")
+                                    } else if session.is_untouched() {
                                         tr!("Five Raft servers. Pick one to kill it.")
                                     } else {
                                         self.headline.as_ref().map_or("", |it| &it.get().sentence.text)
@@ -258,7 +261,7 @@ impl Hero {
         has_changed
     }
 
-    /// Returns the button that kills the leader or, once a node is down, restarts that node.
+    /// Returns the button that kills the leader or repairs what the visitor has broken.
     fn main_button(&self) -> Html {
         let view = self.run.as_ref().map(|(_, view)| view);
         let down = view.and_then(|view| {
@@ -271,6 +274,9 @@ impl Hero {
                 tr!("Restart {node}", node = node.id),
                 Some(Input::Restart(node.id)),
             ),
+            None if view.is_some_and(|it| !it.scene.links.is_empty()) => {
+                ("main", Icon::Check, tr!("Heal the network").into(), Some(Input::HealAll))
+            }
             None => (
                 "break",
                 Icon::Bolt,
@@ -306,6 +312,8 @@ impl Hero {
             spotlight: Default::default(),
             named: Vec::new(),
             is_demo: true,
+            hands: Some(Hands::default()),
+            painter: view.painter.clone(),
             is_measured: view.measured.0,
             node_ref: view.node_refs.0.clone(),
             dispatch: self.dispatch.clone(),

@@ -31,7 +31,7 @@ impl SelectionDetailsProps {
             Selection::Node(id) => scene.node(id).is_some(),
             Selection::Message(id) => find_flight(scene, id).is_some(),
             Selection::Link(..) => true,
-            Selection::Nothing | Selection::Request(_) => false,
+            Selection::Nothing | Selection::Request(_) | Selection::Crack => false,
         }
     }
 }
@@ -55,7 +55,7 @@ pub fn SelectionDetails(props: &SelectionDetailsProps) -> Html {
         Selection::Message(id) => {
             find_flight(scene, id).map(|flight| message_details(props, flight))
         }
-        Selection::Nothing | Selection::Request(_) => None,
+        Selection::Nothing | Selection::Request(_) | Selection::Crack => None,
     };
 
     shown.unwrap_or_else(crate::widgets::empty_view)

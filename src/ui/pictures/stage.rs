@@ -11,6 +11,7 @@ use yew::prelude::{
 };
 
 use faultline_controller::Shared;
+use faultline_controller::hands::Board;
 use faultline_course::lesson::Spotlight;
 use faultline_diagrams::{Point, Rect};
 use faultline_kit::Lab;
@@ -23,9 +24,10 @@ use faultline_sim::{Input, Scene, tr};
 use crate::browser;
 use crate::link_targets::render_link_targets;
 use crate::number::decimal;
+use crate::pictures::{Gestures, Hands, armed_class};
 use crate::state::{
     Edit, Msg, PartitionDraft, PartitionEdit, Selection, SelectionMsg, name_with_group,
-    select_on_click, with_run_name,
+    select_on_click, select_on_right_click, with_run_name,
 };
 use crate::text::DELIVERY_TIP;
 
@@ -52,6 +54,9 @@ pub struct CustomStageProps {
     /// The draft partition. While there is one, only nodes take clicks, and a click changes the node's group.
     #[prop_or_default]
     pub groups: Option<Shared<PartitionDraft>>,
+    /// What a drag may do, if anything.
+    #[prop_or_default]
+    pub hands: Option<Hands>,
     /// The stage's element, used to measure its size.
     pub node_ref: NodeRef,
     pub dispatch: Callback<Msg>,
@@ -99,6 +104,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
             class={classes!(
                 "stage",
                 "parts-stage",
+                armed_class(props.hands.as_ref()),
                 is_whole.then_some("is-whole"),
                 faultline_picture::subject_of(&props.scene).map(|_| "has-drawing")
             )}
@@ -127,11 +133,15 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 if props.groups.is_none() {
                     <>{ for props.link_buttons() }</>
                     <svg class="link-layer" aria-hidden="true">
-                        { render_link_targets(props.picture.links(), props.selection, &props.dispatch) }
+                        { render_link_targets(&props.picture.links, props.selection, &props.dispatch) }
                     </svg>
                     <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
                 }
             </div>
+            if let Some(hands) = props.hands.clone() {
+                <Gestures lab={props.lab} scene={props.scene.clone()} board={Board::of(&props.picture)} {hands}
+                    dispatch={props.dispatch.clone()} />
+            }
             </div>
         </div>
     }
@@ -145,7 +155,7 @@ impl CustomStageProps {
         let (node, hit) = match action {
             ClickAction::Node(node) => (Some(node.to_string()), None),
             ClickAction::Message(message) => (None, Some(message.to_string())),
-            ClickAction::Do(_) | ClickAction::Link(..) | ClickAction::Request(_) => (None, None),
+            _ => (None, None),
         };
 
         let waits = matches!(action, ClickAction::Message(id) if self.scene.is_waiting(*id));
@@ -201,6 +211,8 @@ impl CustomStageProps {
                 data-node={node}
                 data-link={link}
                 data-hit={hit}
+                data-crack={(*action == ClickAction::Crack).then_some("")}
+                oncontextmenu={select_on_right_click(Selection::of_click(action), &self.dispatch)}
                 data-tip={waits.then_some(translate(DELIVERY_TIP))}
                 aria-label={with_run_name(&self.run_name, &name)}
                 aria-pressed={selected.to_string()}
@@ -221,7 +233,7 @@ impl CustomStageProps {
     fn link_buttons(&self) -> Vec<Html> {
         // The selected link keeps its button, and so the focus, even when the picture stops drawing it.
         let selected = self.selected_link();
-        let links = selected.iter().chain(self.picture.links()).filter(|((a, b), _)| {
+        let links = selected.iter().chain(&self.picture.links).filter(|((a, b), _)| {
             let is_link = |it: &Target| {
                 [ClickAction::Link(*a, *b), ClickAction::Link(*b, *a)].contains(&it.action)
             };
@@ -291,12 +303,9 @@ impl CustomStageProps {
     }
 
     fn is_selected(&self, action: &ClickAction) -> bool {
-        match action {
-            ClickAction::Node(node) => self.selection == Selection::Node(*node),
-            ClickAction::Link(from, to) => self.selection == Selection::Link(*from, *to),
-            ClickAction::Message(message) => self.selection == Selection::Message(*message),
-            ClickAction::Do(_) | ClickAction::Request(_) => false,
-        }
+        // A request has a marker of its own.
+        !matches!(action, ClickAction::Request(_))
+            && self.selection.click().as_ref() == Some(action)
     }
 }
 
@@ -313,16 +322,10 @@ fn position_style(area: &Rect) -> String {
 
 /// Handles a click on an element.
 fn click(action: &ClickAction, event: &MouseEvent, dispatch: &Callback<Msg>) {
-    let selection = match action {
-        ClickAction::Do(input) => {
-            return dispatch.emit(Edit::ApplyInputs(vec![input.clone()]).into());
-        }
-        ClickAction::Node(node) => Selection::Node(*node),
-        ClickAction::Link(from, to) => Selection::Link(*from, *to),
-        ClickAction::Message(message) => Selection::Message(*message),
-        ClickAction::Request(request) => Selection::Request(*request),
-    };
-    select_on_click(selection, event, dispatch);
+    match action {
+        ClickAction::Do(input) => dispatch.emit(Edit::ApplyInputs(vec![input.clone()]).into()),
+        _ => select_on_click(Selection::of_click(action), event, dispatch),
+    }
 }
 
 /// Moves the buttons of a picture's messages between two renders of its stage.

@@ -22,7 +22,7 @@ use crate::share::{DeckSources, SHARE, ShareData, script_for_slides};
 use crate::stage::Legend;
 use crate::state::{Dialog, SPEEDS, Tab};
 use crate::widgets::{
-    ChipForm, CommandDialog, CompareDialog, Help, MoreActions, SetupDialog, TableDialog,
+    ChipForm, CommandDialog, CompareDialog, Help, MoreActions, TableDialog,
     render_stage_definitions,
 };
 
@@ -55,7 +55,6 @@ impl Player {
             Dialog::Help => tr!("Keyboard, motion and screen reader"),
             Dialog::Share => tr!("Share"),
             Dialog::Slides => tr!("Slides"),
-            Dialog::Setup => tr!("Settings"),
             Dialog::Table => tr!("Everything as tables"),
             Dialog::ComparisonPanels if self.panels.tab == Tab::Why => tr!("Why did this happen?"),
             Dialog::ComparisonPanels => self.panels.tab.label(),
@@ -100,7 +99,6 @@ impl Player {
                 let prefers_story = is_idle || self.controller.followed_story().is_some();
                 lazy_render(&SHARE, |share| share.deck, DeckSources { lab, run, prefers_story })
             }
-            Dialog::Setup => html! { <SetupDialog {setup} {dispatch} /> },
             Dialog::Table => self.render_for_each_run(Player::render_run_tables),
             Dialog::ComparisonPanels => html! { <>
                 <Tabs tabs={self.comparison_tabs()} selected={self.panels.tab} {dispatch} />

@@ -3,10 +3,11 @@
 use web_sys::KeyboardEvent;
 
 use faultline_controller::Message;
+use faultline_controller::hands::VerbKind;
 use faultline_play::ChipEdit;
 use faultline_play::WhySubject;
 use faultline_play::analysis::compare::Move;
-use faultline_sim::{Input, Scene};
+use faultline_sim::Input;
 
 use crate::diagram::is_vertical;
 use crate::keys::{self, Command, FocusRegion, KeyPress};
@@ -139,12 +140,10 @@ impl Player {
             Command::PreviousPage => self.send(side, PlaybackMsg::TurnPage(Direction::Back)),
             Command::Slower => self.send(side, PlaybackMsg::SetSpeed(speed.saturating_sub(1))),
             Command::Faster => self.send(side, PlaybackMsg::SetSpeed(speed + 1)),
-            Command::Kill => self.act_on_selection(keyboard_nav::kill_or_restart),
-            Command::PauseNode => self.act_on_selection(keyboard_nav::pause_or_resume),
-            Command::CutLink => self.act_on_selection(keyboard_nav::cut_or_heal),
-            Command::DropMessage => {
-                self.act_on_selection(|_, selection| keyboard_nav::drop_message(selection));
-            }
+            Command::Kill => self.act_on_selection(VerbKind::Kill),
+            Command::PauseNode => self.act_on_selection(VerbKind::Pause),
+            Command::CutLink => self.act_on_selection(VerbKind::Cut),
+            Command::DropMessage => self.act_on_selection(VerbKind::Drop),
             Command::MoveToNextGroup => match selection.node() {
                 Some(node) => {
                     self.send(side, Edit::Partition(PartitionEdit::MoveToNextGroup(node)))
@@ -172,7 +171,8 @@ impl Player {
             Command::Compare => self.handle_comparison(ComparisonMsg::CompareSavedRuns),
             Command::CycleLinks => {
                 let around = self.controller.selection().last_selected_node;
-                let next = keyboard_nav::next_link(&self.views[side].ring, selection, around);
+                let view = &self.views[side];
+                let next = keyboard_nav::next_link(&view.scene, &view.ring, selection, around);
                 self.select_or_show_error(side, next, keyboard_nav::NO_LINK_ERROR);
             }
             Command::CycleMessages => {
@@ -202,9 +202,15 @@ impl Player {
     }
 
     /// Applies a shortcut's action to the selection, or shows why it does not apply.
-    fn act_on_selection(&mut self, inputs_for: fn(&Scene, Selection) -> keyboard_nav::KeyAction) {
+    fn act_on_selection(&mut self, kind: VerbKind) {
         let side = self.controller.selection().selected_run;
-        match inputs_for(&self.views[side].scene, self.controller.selection().selection) {
+        let selection = self.controller.selection().selection;
+        match keyboard_nav::inputs_for_key(
+            self.session(side),
+            &self.views[side].scene,
+            selection,
+            kind,
+        ) {
             Ok(inputs) => self.send(side, Edit::ApplyInputs(inputs)),
             Err(why) => self.show_error(why),
         }
@@ -248,7 +254,7 @@ impl Player {
         let about = match self.controller.selection().selection_in(side) {
             Selection::Message(id) => Some(WhySubject::Message(id)),
             Selection::Request(request) => Some(WhySubject::Arrival(request.node, request.came)),
-            Selection::Nothing | Selection::Node(_) | Selection::Link(..) => None,
+            _ => None,
         };
         self.show_causal_chain(side, about);
         self.show_and_focus_tab(Tab::Why);

@@ -24,6 +24,7 @@ mod comparison_page;
 mod design;
 mod dialogs;
 mod effects;
+mod hands;
 mod hosting;
 mod keys;
 mod lazy;

@@ -15,7 +15,7 @@ use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Scene, tr};
 
 use crate::diagram::DiagramView;
-use crate::dock::{Dock, DockSettings};
+use crate::dock::{Dock, DockSettings, invitation};
 use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
 use crate::route::is_framed;
@@ -233,7 +233,8 @@ impl Player {
 
         let network = self.manual_view(|views| views.network_line);
         let plain = AuthorText::new(caption.unwrap_or_default()).to_plain();
-        let is_told = caption.is_some() || network.is_some();
+        let has_hint = self.controller.explores_with_hint() && browser::has_mouse();
+        let is_told = caption.is_some() || network.is_some() || has_hint;
         html! {
             <div class={classes!("subtitle", is_told.then_some("told"))}>
                 if let Some(text) = caption.filter(
@@ -241,6 +242,7 @@ impl Player {
                 ) {
                     <p role="status" title={plain}>{ render_prose(text) }</p>
                 }
+                if has_hint { <p class="invitation">{ invitation() }</p> }
                 { network }
                 <div class="unseen">{ self.render_live_region() }</div>
             </div>
@@ -262,6 +264,10 @@ impl Player {
     }
 
     pub fn render_stage(&self, side: usize) -> Html {
+        html! { <>{ self.render_picture(side) }<>{ self.render_verb_row(side) }</></> }
+    }
+
+    fn render_picture(&self, side: usize) -> Html {
         let view = &self.views[side];
         let of_story = self.story_spotlight();
         let moment = self.controller.display(side).moment().filter(|_| of_story.is_none());
@@ -283,6 +289,7 @@ impl Player {
                     {named}
                     selection={self.controller.selection().selection_in(side)}
                     groups={self.controller.draft_partition().cloned()}
+                    hands={self.hands(side)}
                     node_ref={view.node_refs.0.clone()}
                     dispatch={self.dispatch(side)}
                 />
@@ -306,6 +313,8 @@ impl Player {
                 {named}
                 {spotlight}
                 is_demo={false}
+                hands={self.hands(side)}
+                painter={view.painter.clone()}
                 is_measured={view.measured.0}
                 node_ref={view.node_refs.0.clone()}
                 dispatch={self.dispatch(side)}
@@ -319,14 +328,7 @@ impl Player {
         let side = self.controller.selection().selected_run;
         let view = &self.views[side];
         let session = self.session(side);
-        let layout = match view.stage_size.0 / browser::text_scale() {
-            _ if self.controller.comparison().is_some() => {
-                self.window_state.layout.min(Layout::Medium)
-            }
-            ..600.0 => Layout::Phone,
-            ..1_130.0 => Layout::Medium,
-            _ => Layout::Wide,
-        };
+        let layout = self.dock_layout();
 
         if let Some(bar) = self.story_bar() {
             let is_narrow = view.stage_size.0 / browser::drawing_scale() < STORY_ROW_WIDTH_MIN;
@@ -380,7 +382,7 @@ impl Player {
         html! {
             <Dock
                 scene={view.scene.clone()}
-                selection={self.controller.selection().selection}
+                verbs={self.has_verbs_in_dock().then(|| self.verbs())}
                 groups={self.controller.draft_partition().cloned()}
                 tools={self.design_tools()}
                 suggested_actions={actions}

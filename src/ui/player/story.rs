@@ -21,10 +21,10 @@ pub fn longest_caption(story: &Story) -> Option<&str> {
 }
 
 impl Player {
-    /// Returns the story's bar, unless the learner is exploring.
+    /// Returns the story's bar, unless the learner is exploring, or needs its place for verbs.
     pub fn story_bar(&self) -> Option<StoryBar<'_>> {
         Some(StoryBar {
-            state: self.controller.story_bar()?,
+            state: self.controller.story_bar().filter(|_| !self.has_verbs_in_dock())?,
             session: self.session(0),
             is_playing: self.controller.playback().offers_pause(),
             dispatch: self.dispatch(0),

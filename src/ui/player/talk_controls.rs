@@ -12,8 +12,7 @@ use crate::{browser, remote};
 const STAY_MS: u32 = 3_000;
 
 /// Selector of what shows that the speaker still needs the controls, or is aiming at the picture.
-const IN_USE: &str =
-    ":is(header.bar, .dock, .timeline, .stage button):hover, .menu, dialog[open], .dock.busy";
+const IN_USE: &str = ":is(header.bar, .dock, .timeline, .stage button):hover, .menu, dialog[open], .dock.busy, .verbs";
 
 /// Returns the listeners that show the controls for the pointer and for Tab, and hide them when the talk goes on.
 pub fn listeners() -> [EventListener; 3] {

@@ -57,7 +57,7 @@ pub struct RunView {
     pub diagram_size: (f64, f64),
     /// Whether the stage and the diagram have been measured. Each stays empty until then.
     pub measured: (bool, bool),
-    painter: Painter,
+    pub painter: Shared<Painter>,
     /// The elements of the stage and the diagram, each with its size observer.
     size_observers: [Option<(Element, SizeObserver)>; 2],
 }
@@ -108,7 +108,7 @@ impl RunView {
             stage_size,
             diagram_size: (720.0, 240.0),
             measured: (false, false),
-            painter: Painter::default(),
+            painter: Shared::new(Painter::default()),
             size_observers: [None, None],
         }
     }
@@ -263,8 +263,7 @@ impl RunView {
 
         let [stage, surface] = elements;
         if let Some(stage) = stage {
-            self.painter.attach_timer_arcs(&stage, &self.scene);
-            self.painter.attach_messages(&stage, &self.scene, &self.ring);
+            self.painter.attach_messages(&stage);
         }
 
         self.painter.attach_diagram(

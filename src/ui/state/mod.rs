@@ -40,7 +40,6 @@ pub enum Dialog {
     /// The form that saves or prints a deck of slides.
     Slides,
     Help,
-    Setup,
     Table,
     SendCommand(NodeId),
     Causes(faultline_play::analysis::causes::Question),
@@ -107,7 +106,9 @@ pub fn with_run_name(run_name: &str, name: &str) -> String {
 /// Adds the letter of a node's group in the draft partition, if it has one, to its accessible name.
 pub fn name_with_group(node: &str, letter: Option<char>) -> String {
     match letter {
-        Some('–') => tr!("{node}, no group: reaches both sides"),
+        Some(faultline_diagrams::ring_picture::NO_GROUP) => {
+            tr!("{node}, no group: reaches both sides")
+        }
         Some(group) => tr!("{node}, group {group}"),
         None => node.into(),
     }
@@ -119,4 +120,12 @@ pub fn select_on_click(target: Selection, event: &MouseEvent, dispatch: &Callbac
     if event.detail() == 0 {
         dispatch.emit(Msg::Key(Command::FocusActions));
     }
+}
+
+/// Returns a listener that selects a part of a picture, instead of opening the browser's menu.
+pub fn select_on_right_click(target: Selection, dispatch: &Callback<Msg>) -> Callback<MouseEvent> {
+    dispatch.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        SelectionMsg::Select(target).into()
+    })
 }

@@ -120,7 +120,9 @@ impl Markers {
             // Reversed, so that the earliest of equally important actions wins.
             let shown = group.iter().rev().max_by_key(|it| {
                 let is_held = held.is_some() && it.chip_index == held;
-                (is_held, it.chip_index.is_some(), it.press.is_some(), self.effect_of(it))
+                // A split that a later one has replaced must not name both.
+                let lasts = self.fault_of(it).is_some_and(|fault| fault.ended.is_none());
+                (is_held, it.chip_index.is_some(), it.press.is_some(), self.effect_of(it), lasts)
             });
             let shown = shown.unwrap_or(&group[0]);
 

@@ -11,7 +11,8 @@ use crate::browser;
 use super::Icon;
 
 /// Selector of the focusable elements in a menu.
-const FOCUSABLE_SELECTOR: &str = ".menu :is(a, button, input, select, textarea):not(:disabled)";
+const FOCUSABLE_SELECTOR: &str =
+    ".menu :is(a, button, input, select, summary, textarea):not(:disabled)";
 
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {

@@ -15,7 +15,6 @@ mod icon;
 pub mod menu;
 mod more;
 mod setting;
-mod setup;
 mod table;
 mod toast;
 
@@ -29,9 +28,8 @@ pub use fault_number::render_fault_number;
 pub use forms::{LinkForm, NodeForm};
 pub use icon::Icon;
 pub use menu::Menu;
-pub use more::MoreActions;
+pub use more::{MoreActions, request_button};
 pub use setting::{Setting, group_params, render_choice_options};
-pub use setup::SetupDialog;
 pub use table::TableDialog;
 pub use toast::Toasts;
 
@@ -77,8 +75,8 @@ pub fn render_logo_link(href: String) -> Html {
     }
 }
 
-/// The two halves of a cracked disc of radius 11, used for the logo and for crashed nodes.
-pub const CRACKED_DISC_PATHS: [&str; 2] = [
+/// The two halves of a cracked disc of radius 11.
+const CRACKED_DISC_PATHS: [&str; 2] = [
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6A11 11 0 0 1 2.9 -10.6z",
     "M2.9 -10.6L-1.9 -2.2L2.1 1.8L-2.9 10.6A11 11 0 0 0 2.9 -10.6z",
 ];

@@ -7,11 +7,11 @@ use faultline_kit::Lab;
 use faultline_play::explain::names::words::{SceneExt, format_span};
 use faultline_play::script::{Verb, values};
 use faultline_sim::view::{SceneNode, SceneTimer};
-use faultline_sim::{Condition, Input, MsgId, Scene, tr};
+use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};
 
 use crate::allowed::AllowedActions;
 use crate::browser;
-use crate::state::{Edit, Msg, NotifyMsg, Selection};
+use crate::state::{Dialog, Edit, Msg, NotifyMsg, PanelMsg, Selection};
 
 use super::forms::render_preset_buttons;
 use super::{LinkForm, NodeForm};
@@ -38,7 +38,20 @@ pub fn MoreActions(props: &MoreActionsProps) -> Html {
             .map_or_else(no_selection_notice, |node| render_node_actions(props, node)),
         Selection::Link(a, b) => html! { <LinkForm lab={props.lab} {scene} {a} {b} {dispatch} /> },
         Selection::Message(id) => render_message_actions(props, id),
-        Selection::Nothing | Selection::Request(_) => no_selection_notice(),
+        Selection::Nothing | Selection::Request(_) | Selection::Crack => no_selection_notice(),
+    }
+}
+
+/// Renders the button that opens the form for a node's commands.
+pub fn request_button(lab: &Lab, node: NodeId, dispatch: &Callback<Msg>) -> Html {
+    let name = tr!("Request of {name}…", name = lab.node_in_sentence(node));
+    let onclick = dispatch.reform(move |_: MouseEvent| {
+        Msg::Panel(PanelMsg::SetDialog(Some(Dialog::SendCommand(node))))
+    });
+    html! {
+        <button type="button" class="button act-load" aria-label={name} {onclick}>
+            { tr!("verb: send a request" => "Request") }
+        </button>
     }
 }
 
@@ -73,6 +86,9 @@ fn render_node_actions(props: &MoreActionsProps, node: &SceneNode) -> Html {
         && props.allowed.includes_at(Verb::Fire, node.id);
     html! {
         <>
+            if node.condition == Condition::Up && props.allowed.has_commands_for(props.lab, node.id) {
+                <div class="row">{ request_button(props.lab, node.id, &props.dispatch) }</div>
+            }
             if timers {
                 <section class="facts">
                     <h2>{ tr!("Timers") }</h2>

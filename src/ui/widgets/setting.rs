@@ -188,8 +188,8 @@ fn slider_stops(params: &[ParamSetting]) -> Vec<u64> {
         }
     };
 
-    // Limit a range slider to values near its defaults, so that its two thumbs do not overlap. The setup dialog
-    // accepts any value.
+    // Limit a range slider to values near its defaults, so that its two thumbs do not overlap. Each end also has a
+    // control of its own.
     let (least, greatest) = match params {
         [(low, from), (high, to)] => (
             least.max(low.default / 8).min(*from),

@@ -103,6 +103,52 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
     all
 }
 
+/// Measures the hands in labs of three sizes: the median time from a click on a node to the paint of its verbs, and the
+/// frames of a stroke that grows in each of them.
+pub fn measure_hands() -> Vec<(String, f64)> {
+    let measure = |(name, route)| {
+        let page = Page::open_with_motion(route);
+        page.set_viewport_size(1440, 900);
+        page.wait_until("the nodes", "document.querySelector('[data-node]')");
+        let mut times = to_f64_vec(&page.eval_async(
+            "const times = [], nodes = document.querySelectorAll('[data-node]');
+             const press = () => {
+               const begin = performance.now();
+               nodes[times.length % nodes.length].click();
+               requestAnimationFrame(() => setTimeout(() => {
+                 times.push(performance.now() - begin);
+                 if (times.length < 15) setTimeout(press, 50); else done(times);
+               }));
+             };
+             setTimeout(press, 500);",
+        ));
+        times.sort_by(f64::total_cmp);
+
+        page.click("Deselect");
+        page.eval(
+            "(stage => {
+               const { x, y, width, height } = stage.getBoundingClientRect();
+               const send = (kind, turn) => stage.dispatchEvent(new PointerEvent(kind, {
+                 pointerType: 'mouse', isPrimary: true, buttons: 1,
+                 clientX: x + width * (0.3 + 0.25 * Math.sin(turn)), clientY: y + height * (0.5 - 0.49 * Math.cos(turn)),
+               }));
+               let turn = 0;
+               send('pointerdown', turn);
+               (function move() { send('pointermove', turn += 0.03); requestAnimationFrame(move); })();
+             })(document.querySelector('.stage'))",
+        );
+        let verbs = (format!("page/verbs/{name}"), times[times.len() / 2] * 1e6);
+        [vec![verbs], measure_work(&page, &format!("stroke/{name}"))].concat()
+    };
+
+    let labs = [
+        ("raft", "#/lab/raft?seed=1"),
+        ("bully", "#/lab/bully?seed=1"),
+        ("swim-50", "#/lab/swim?seed=1&members=50"),
+    ];
+    labs.into_iter().flat_map(measure).collect()
+}
+
 /// Presses *Step* twenty times in each core lab, through a crash and its outcome. Returns the longest time from a press
 /// to the next paint.
 pub fn measure_slowest_step() -> Vec<(String, f64)> {

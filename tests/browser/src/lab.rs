@@ -35,6 +35,13 @@ impl Page {
         self.click("Deselect");
     }
 
+    /// Returns whether the selection has a verb with this name.
+    pub(crate) fn has_verb(&self, name: &str) -> bool {
+        self.eval(&format!(
+            "[...document.querySelectorAll('.verbs button')].some(it => it.ariaLabel === {name:?})"
+        )) == true
+    }
+
     /// Steps forward to the next state change.
     pub fn step_to_next_change(&self) {
         self.press_on_stage("u", "KeyU");

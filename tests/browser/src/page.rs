@@ -322,6 +322,10 @@ impl Page {
                 controls.iter().filter(|control| controls::matches_pattern(control, name));
             match (found.next(), found.next()) {
                 (Some(control), None) => return control.clone(),
+                // The dock may suggest what a verb of the selection does.
+                (Some(one), Some(other)) if one.name == other.name && self.has_verb(&one.name) => {
+                    return one.clone();
+                }
                 (Some(one), Some(other)) => {
                     panic!("\"{name}\" is the name of both {one} and {other}")
                 }

@@ -95,6 +95,8 @@ impl FigurePage {
                     spotlight,
                     named: Vec::new(),
                     is_demo: true,
+                    hands: None,
+                    painter: view.painter.clone(),
                     is_measured: view.measured.0,
                     node_ref,
                     dispatch,

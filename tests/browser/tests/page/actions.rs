@@ -96,8 +96,9 @@ fn link_settings_are_labelled_for_each_direction() {
         page.set_value("Do", act);
         page.click("Add");
     }
-    let words =
-        page.eval("[...document.querySelectorAll('.tie-words')].map(text => text.textContent)");
+    let words = page.eval(
+        "[...document.querySelectorAll('[data-part^=link] text')].map(text => text.textContent)",
+    );
     assert_eq!(words, serde_json::json!(["n1→n2 40ms", "n2→n1 loss 30%"]));
 }
 
@@ -110,7 +111,7 @@ fn a_partition_is_built_by_clicking_nodes(page: &Page) {
     page.wait_for_control("Link n1 to n2, open");
     page.wait_for_control("Link n1 to n3, cut both ways");
 
-    let regions = "[...document.querySelectorAll('.region-words')].map(text => text.textContent.split(': ').pop()).join()";
+    let regions = "[...document.querySelectorAll('[data-part=crack] text')].map(text => text.textContent.split(': ').pop()).join()";
     assert_eq!(page.eval(regions), "2 of 5 nodes,3 of 5 nodes");
     page.click("Heal the network");
     page.wait_for_control("Link n1 to n3, open");

@@ -311,6 +311,7 @@ fn pointer_actions_in_dialogs_and_the_diagram_apply_to_all_runs() {
     page.press_key("Escape");
     page.wait_until("the dialog to be closed", "!document.querySelector('dialog')");
     assert_eq!(page.focused_control().unwrap().name, "More…");
+    page.click("More…");
     page.click("Request of n2…");
     page.click("Send");
     page.wait_for_text("Bully refuses “");
@@ -406,7 +407,7 @@ fn each_run_shows_request_rates_while_playing_but_not_when_paused() {
     page.click("Play");
 
     let flowing = "[...document.querySelectorAll('.compare-side')].filter(side => \
-         [...side.querySelectorAll('.flow-number .pill-words')].some(words => /\\d\\/s$/.test(words.textContent))).length";
+         [...side.querySelectorAll('[data-part=count] text')].some(words => /\\d\\/s$/.test(words.textContent))).length";
     page.wait_until("the rates of both runs", &format!("{flowing} === 2"));
     page.click("Pause");
     page.wait_until("no rate", &format!("{flowing} === 0"));

@@ -45,7 +45,7 @@ impl Student {
         self.page.tab_to(stop.as_str().expect("it has a name"));
     }
 
-    /// Presses a button in the dock (the action bar). The button is shown only while nothing is selected.
+    /// Presses a button in the dock (the action bar).
     fn press_dock_button(&self, name: &str) {
         if self.page.has_control("Deselect") {
             self.activate_control("Deselect");
@@ -148,6 +148,7 @@ impl Student {
 
     fn send_request(&self, node: &str, request: &str) {
         self.select_node(node);
+        self.activate_control("More…");
         self.activate_control(&format!("Request of n{node}…"));
         self.fill_in(&format!("Request from n{node}"), request);
         self.activate_control("Send");
@@ -261,15 +262,8 @@ impl Student {
     fn switch_to_as_printed_variant(&self, lab: &str) {
         self.open(&format!("#/lab/{lab}?seed=1"));
         self.press_dock_button("Options");
-        self.activate_control("All settings");
-        if self.uses_keyboard {
-            self.page.tab_to("radio:Corrected…");
-            self.page.press_key("ArrowDown");
-        } else {
-            self.page.click("radio:As printed…");
-        }
-
-        self.activate_control("Replay with these settings");
+        self.activate_control("Faulty implementations");
+        self.activate_control("As printed…");
         self.wait_for_text("as printed");
     }
 

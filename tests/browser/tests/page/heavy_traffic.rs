@@ -19,20 +19,23 @@ fn requests_are_aggregated_during_playback_and_drawn_individually_when_stepping(
     page.click("Play");
     page.wait_until(
         "each way of both links says how many requests pass in a second",
-        "[...document.querySelectorAll('.flow-number .pill-words')].filter(words => /\\d+\\/s$/.test(words.textContent)).length === 4",
+        "[...document.querySelectorAll('[data-part=count] text')].filter(words => /\\d+\\/s$/.test(words.textContent)).length === 4",
     );
     assert_eq!(
-        page.eval("document.querySelectorAll('.flights .flight, .traces .arrival').length"),
+        page.eval("document.querySelectorAll('[data-part=message], [data-part=arrival]').length"),
         0
     );
 
     page.click("Pause");
     page.step_to_next_event();
-    page.wait_until("single messages", "document.querySelectorAll('.flight').length > 0");
+    page.wait_until(
+        "single messages",
+        "document.querySelectorAll('[data-part=message]').length > 0",
+    );
     assert_eq!(
-        page.eval("document.querySelectorAll('.flow-number .pill-words').length"),
+        page.eval("document.querySelectorAll('[data-part=count] text').length"),
         page.eval(
-            "[...document.querySelectorAll('.flow-number .pill-words')].filter(words => /×/.test(words.textContent)).length"
+            "[...document.querySelectorAll('[data-part=count] text')].filter(words => /×/.test(words.textContent)).length"
         ),
         "the flows show the messages currently in flight"
     );
@@ -81,7 +84,7 @@ fn all_views_keep_updating_on_a_slow_machine() {
     page.click("Kill n4, the leader");
 
     for (part, shown) in [
-        ("the stage", ".stage-picture .node.leader.up"),
+        ("the stage", ".stage-picture [data-part=halo]"),
         ("the chain", ".chain .reached:last-child"),
         ("the diagram", ".diagram-picture .fault-bar"),
         ("the timeline", "[data-chip]"),

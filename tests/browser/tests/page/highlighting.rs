@@ -40,15 +40,15 @@ fn focusing_a_diagram_message_highlights_the_node_and_message_path() {
     page.eval("[...document.querySelectorAll('.sequence li:not(.ahead) button')].filter(it => /: Yes$/.test(it.firstChild.textContent)).at(-1).focus()");
     page.wait_until(
         "its node",
-        "document.querySelectorAll('.stage-picture .node.lit').length === 1",
+        "document.querySelectorAll('[data-part=glow] > [fill*=doubt]').length === 1",
     );
-    assert!(count_elements(&page, ".traces .sending") >= 1, "its path on the stage");
+    assert!(count_elements(&page, "[data-part=sending]") >= 1, "its path on the stage");
 
     page.click("To scale");
     page.click("Zoom out");
     hover_over(&page, DELIVERED_MESSAGE_SELECTOR);
     assert!(count_elements(&page, ".slant.lit") >= 1, "the message and those that the step sent");
-    assert_eq!(count_elements(&page, ".stage-picture .node.lit"), 1, "its node");
+    assert_eq!(count_elements(&page, "[data-part=glow] > [fill*=doubt]"), 1, "its node");
     hover_over(&page, "");
     assert_eq!(count_elements(&page, ".slant.lit"), 0, "nothing stays highlighted");
 }
@@ -59,7 +59,10 @@ fn hovering_and_focusing_a_log_row_highlight_the_same_event() {
     let row = ".log-row.here .log-text";
     hover_over(&page, row);
 
-    let by_pointer = (count_elements(&page, ".node.lit"), count_elements(&page, ".log-row.lit"));
+    let by_pointer = (
+        count_elements(&page, "[data-part=glow] > [fill*=doubt]"),
+        count_elements(&page, ".log-row.lit"),
+    );
     assert_eq!(by_pointer, (1, 1));
     let lit = page.eval("document.querySelector('.log-row.lit').dataset.step");
     hover_over(&page, "");
@@ -94,7 +97,7 @@ fn focusing_an_in_flight_message_highlights_the_send_event() {
     assert!(name.starts_with("Message "), "{name}");
     assert!(count_elements(&page, ".slant.lit") >= 1, "its line in the diagram");
     assert!(
-        count_elements(&page, ".traces .sending") >= 1,
+        count_elements(&page, "[data-part=sending]") >= 1,
         "the paths of the messages sent with it"
     );
 }
@@ -107,7 +110,11 @@ fn causal_chain_appears_in_the_diagram_and_is_unchanged_by_hover() {
 
     hover_over(&page, ".why li p");
     assert_eq!(count_elements(&page, ".why li"), links, "the list is still the same");
-    assert_eq!(count_elements(&page, ".node.lit"), 1, "the cause is highlighted");
+    assert_eq!(
+        count_elements(&page, "[data-part=glow] > [fill*=doubt]"),
+        1,
+        "the cause is highlighted"
+    );
     page.open_diagram();
     page.click("Zoom out");
     assert!(count_elements(&page, ":is(.slant, .point).chain") >= 2, "the chain in the diagram");

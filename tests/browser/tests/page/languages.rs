@@ -145,8 +145,8 @@ fn switching_keeps_the_runs_the_undo_history_and_the_selection() {
     let actions = page.timeline_actions();
     page.click("Undo");
     page.click("n2…");
-    page.wait_until("the selection", "document.querySelector('.dock.busy')");
-    switch_there_and_back(&page, ".dock.busy");
+    page.wait_until("the selection", "document.querySelector('.verbs')");
+    switch_there_and_back(&page, ".verbs");
     drop_files(&page, &[("de.po", "")]);
     wait_for_language(&page, "de");
     page.choose_menu_item("Playhead…", "Redo");

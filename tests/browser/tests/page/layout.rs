@@ -43,13 +43,16 @@ fn lab_autoplays_and_keeps_playing_after_a_fault() {
 #[test]
 fn front_page_demo_replaces_a_killed_leader() {
     let page = Page::open_with_motion("#/");
-    let leader = "document.querySelector('.live .node.leader.up')?.dataset.id";
+    let leader = "document.querySelector('.live [data-part=halo]')?.dataset.key";
     page.wait_until("a leader", leader);
     let first = page.eval(leader);
     page.click("Kill the leader");
     page.wait_until("another leader", &format!("{leader} && {leader} !== {first}"));
-    page.click(&format!("Restart {}", first.as_str().expect("it is a name")));
-    page.wait_until("five servers", "document.querySelectorAll('.live .node.up').length === 5");
+    page.click(&format!("Restart n{}", first.as_str().expect("it is a name")));
+    page.wait_until(
+        "five servers",
+        "document.querySelectorAll('.live [title^=Kill]').length === 5",
+    );
 }
 
 #[test]
@@ -93,7 +96,7 @@ fn elements_do_not_overlap_or_overflow_during_selection_or_partitioning() {
             look("on arrival");
             page.eval("document.querySelector('[data-node]')?.click()");
             look("with a selection");
-            page.eval("document.querySelector('.dock .done')?.click()");
+            page.eval("document.querySelector('[data-dock] .done')?.click()");
 
             if !page.has_control("Split the network") {
                 page.eval("document.querySelector('.more > button').click()");
@@ -195,7 +198,7 @@ fn no_node_moves_while_the_learner_aims() {
         };
 
         let before = nodes();
-        for target in ["[data-node]", "[data-link]", ".dock .done"] {
+        for target in ["[data-node]", "[data-link]", "[data-dock] .done"] {
             page.eval(&format!("document.querySelector('{target}').click()"));
             assert_eq!(nodes(), before, "{lab} at {size:?}, after {target}");
         }
@@ -215,6 +218,9 @@ fn a_selected_link_shows_its_cut() {
     let page = Page::open("#/lab/raft?seed=1");
     page.click("Link n1 to n2, open");
     page.click("Cut link n1 to n2");
-    page.wait_until("the cut", "!!document.querySelector('.tie.selected.cut .fault-line')");
-    assert_eq!(page.eval("document.querySelectorAll('.tie .handle').length"), 0);
+    page.wait_until("the cut", "!!document.querySelector('[data-part=cut]')");
+    assert_eq!(
+        page.eval("document.querySelectorAll('[data-part=link] > [stroke*=fault]').length"),
+        1
+    );
 }

@@ -44,7 +44,10 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     activate_by_keyboard(&page, "Give me a hint");
     page.wait_for_text("A write needs a majority");
     activate_by_keyboard(&page, "Show me where to look");
-    page.wait_until("the spotlight", "document.querySelectorAll('.node.lit').length === 3");
+    page.wait_until(
+        "the spotlight",
+        "document.querySelectorAll('[data-part=glow] > [fill*=doubt]').length === 3",
+    );
     activate_by_keyboard(&page, "Show me how");
     activate_by_keyboard(&page, "Play");
     page.wait_for_text("Three. An entry is safe");

@@ -10,7 +10,7 @@ use browser::Page;
 
 /// The keys that put Raft's leader in a minority, write on both sides, and heal the network. The leader n4 is grouped
 /// with n1 and the client c1.
-const SPLIT_BRAIN_KEYS: &str = "4, w, p, 1, p, 6, p, p, 7, p, Shift+P, u, u, u, u, u, u, u, u, u, w, \
+const SPLIT_BRAIN_KEYS: &str = "4, w, p, 1, p, 6, p, Shift+P, u, u, u, u, u, u, u, u, u, w, \
                            6, r, type put x 1, Enter, 7, r, type put x 2, Enter, n, n, n, 6, w, \
                            4, w, h, u, u, u, u, w, y, Control+z, Control+Shift+Z";
 

@@ -71,7 +71,10 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
     page.eval("document.querySelector('.runs-list').closest('details').open = true");
     page.click("Seed 7");
     page.click("Options");
-    page.wait_for_control("New random seed now 7");
+    page.wait_until(
+        "the seed",
+        "document.querySelector('.menu > label.setting input')?.value === '7'",
+    );
 }
 
 #[test]

@@ -15,9 +15,10 @@ const NODE_OVERLAPS_JS: &str = "(() => {
         const spare = element.tagName === 'text' ? (bottom - top) / 6 : 0.5;
         return { left, right, top: top + spare, bottom: bottom - spare };
     };
-    const parts = [...document.querySelectorAll('.stage-picture .node')].flatMap((node, index) =>
-        [...node.querySelectorAll('.body, text')].map(part =>
-            ({ index, name: `${node.dataset.id} ${part.textContent || 'body'}`, ...box(part) })));
+    const parts = [...document.querySelectorAll('.stage-picture [data-part=node] > *')]
+        .map(part => ({ index: part.parentNode.dataset.key, name: part.textContent || 'body', part }))
+        .filter(({ index, part }, place, all) => part.matches('text[paint-order]') || all[place - 1]?.index !== index)
+        .map(it => ({ ...it, ...box(it.part) }));
     const found = parts.filter(part => part.left < stage.left - 1 || part.right > stage.right + 1
         || part.top < stage.top - 1 || part.bottom > stage.bottom + 1).map(part => part.name + ' leaves');
     const meet = (one, other) => one.left < other.right && other.left < one.right
@@ -48,7 +49,10 @@ fn large_raft_cluster_renders_without_overlaps_at_every_viewport_size() {
             page.set_viewport_size(width, height);
             page.goto("#/");
             page.goto(&format!("#/lab/raft?{route}&clients={clients}"));
-            page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
+            page.wait_until(
+                "the stage",
+                "document.querySelector('.stage-picture [data-part=node]')",
+            );
             page.wait_for_next_frame();
             assert_no_overlaps(&page, &format!("{width}×{height}, {route}, {clients} clients"));
         }
@@ -56,10 +60,9 @@ fn large_raft_cluster_renders_without_overlaps_at_every_viewport_size() {
 }
 
 /// A script that lists each node's id and screen position.
-const NODE_POSITIONS_JS: &str =
-    "[...document.querySelectorAll('.stage-picture .node')].map(node => {
-    const { e: left, f: top } = node.getScreenCTM();
-    return `${node.dataset.id} ${Math.round(left)} ${Math.round(top)}`;
+const NODE_POSITIONS_JS: &str = "[...document.querySelectorAll('[data-node]')].map(node => {
+    const { left, top } = node.getBoundingClientRect();
+    return `${node.dataset.node} ${Math.round(left)} ${Math.round(top)}`;
 }).sort()";
 
 #[test]
@@ -74,7 +77,10 @@ fn no_node_moves_when_faults_are_injected() {
             page.goto("#/");
             page.choose_theme(theme);
             page.goto(crate::RAFT_AFTER_ELECTION);
-            page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
+            page.wait_until(
+                "the stage",
+                "document.querySelector('.stage-picture [data-part=node]')",
+            );
             // This brings back a talk's controls.
             page.press_key("Tab");
             page.wait_for_next_frame();
@@ -137,7 +143,7 @@ fn the_button_of_a_link_stays_large_enough_in_a_shrunken_picture() {
 /// A script that lists overlapping diagram badges and overlapping message labels.
 const LABEL_OVERLAPS_JS: &str = "(() => {
     const found = [];
-    for (const css of ['.lane-badge', '.flight .pill']) {
+    for (const css of ['.lane-badge', '[data-part=message] rect:not([width=\"12.0\"], [width=\"9.0\"])']) {
         const boxes = [...document.querySelectorAll(css)].map(it => it.getBoundingClientRect());
         boxes.forEach((one, place) => boxes.slice(place + 1).forEach(other => {
             const same = Math.hypot(one.x - other.x, one.y - other.y) < 4;
@@ -158,7 +164,10 @@ fn labels_do_not_overlap_in_a_burst_of_messages() {
         page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
         page.choose_menu_item("Look inside", "Nodes");
         page.click("button:Look inside");
-        page.wait_until("the messages", "document.querySelectorAll('.flight').length > 3");
+        page.wait_until(
+            "the messages",
+            "document.querySelectorAll('[data-part=message] rect').length > 3",
+        );
         page.wait_for_next_frame();
         assert_eq!(page.eval(LABEL_OVERLAPS_JS), serde_json::json!([]), "at {at} ms");
     }
@@ -187,7 +196,7 @@ fn the_projector_theme_is_readable_without_overlaps() {
     let extensions = "check_quorum=on&membership=joint&snapshots=on&reads=lease";
     for setup in ["nodes=5&clients=2", "nodes=12&spares=3&clients=4"] {
         page.goto(&format!("#/lab/raft?seed=1&{setup}&{extensions}"));
-        page.wait_until("the stage", "document.querySelector('.stage-picture .node')");
+        page.wait_until("the stage", "document.querySelector('.stage-picture [data-part=node]')");
         page.wait_for_next_frame();
         assert_no_overlaps(&page, setup);
         assert_eq!(page.eval(SMALL_TEXTS_JS), serde_json::json!([]), "{setup}");
@@ -238,10 +247,13 @@ fn the_marker_of_an_undelivered_message_fades_without_further_events() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.kill(4);
     page.click("Play");
-    page.wait_until("the last messages to have found nobody", "document.querySelector('.death')");
+    page.wait_until(
+        "the last messages to have found nobody",
+        "document.querySelector('[data-part=loss]')",
+    );
     page.wait_until(
         "an empty stage before somebody notices",
-        "!document.querySelector('.traces > *, .flight, .flow')",
+        "!document.querySelector('[data-part=loss], [data-part=arrival], [data-part=message]')",
     );
 }
 

@@ -192,7 +192,7 @@ fn the_main_button_does_not_change_under_a_resting_pointer() {
 
     page.send_mouse_event("mouseMoved", page.centre_of(MAIN_BUTTON));
     page.eval("document.querySelector('.transport .play').click()");
-    page.wait_until("a leader", "document.querySelector('.stage-picture .node.leader')");
+    page.wait_until("a leader", "document.querySelector('[data-part=halo]')");
     page.wait_until("an answer", "document.querySelector('.track .served').getAttribute('d')");
     assert_eq!(page.text_of(".dock .break"), label);
     page.send_mouse_event("mouseMoved", (1.0, 1.0));

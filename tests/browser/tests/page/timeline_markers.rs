@@ -78,10 +78,10 @@ fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
     page.press_key("Escape");
     page.wait_for_control("Kill n3 at 0.090 s…");
     page.click("Dismiss");
-    page.choose_menu_item("Options", "All settings");
-    page.set_value("Heartbeat interval…", "0,04 s");
-    page.click("Replay with these settings");
-    page.wait_until("the other set-up", "location.hash.includes('heartbeat_ms=40')");
+    page.choose_menu_item("Options", "More settings");
+    page.set_value("Longest latency, ms", "0,04 s");
+    page.press_key("Enter");
+    page.wait_until("the other set-up", "location.hash.includes('latency_ms_max=40')");
 }
 
 #[test]

@@ -16,6 +16,8 @@
     if (element.matches(".search-target option")) text = text?.replace(/\w+=\w+/g, "");
     if (!text?.trim() || texts.has(text) || element.closest(QUOTES_PROTOCOL)) return;
     if (element.closest("[lang=en], [translate=no], code, script, style, noscript")) return;
+    // The commands in a log and the names of messages are the protocol's own words.
+    if (element.closest("[data-part$=entries], [data-part=message] > [paint-order]")) return;
     const parent = element.parentElement.closest("[class]") ?? document.body;
     texts.set(text, `${source} of ${describe(parent)} ${describe(element)}`);
   }

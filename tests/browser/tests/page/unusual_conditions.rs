@@ -158,7 +158,8 @@ fn reduced_motion_disables_message_animation_but_the_diagram_still_advances() {
     page.click("Play");
     page.wait_until("the diagram to move", &format!("{shift} !== before"));
 
-    let places = "[...document.querySelectorAll('[data-mover]')].map(m => [m.dataset.mover, m.getAttribute('transform')])";
+    let places =
+        "[...document.querySelectorAll('[data-hit]')].map(m => [m.dataset.hit, m.style.transform])";
     page.eval(&format!("(globalThis.seen = {{}}, globalThis.moved = 0, globalThis.look = () => {{
         for (const [id, at] of {places}) {{ if (seen[id] && seen[id] !== at) moved += 1; seen[id] = at; }}
         requestAnimationFrame(look); }}, look())"));
@@ -209,7 +210,7 @@ const NON_SYSTEM_COLOURS_JS: &str = "(() => {
         .flatMap(name => (probe.style.color = name, [name.toLowerCase(), getComputedStyle(probe).color]));
     probe.remove();
     const parts = [
-        ['.node .body', 'fill'], ['.node.follower .body', 'stroke'], ['.tie line:not(.reach)', 'stroke'], ['.node-words', 'fill'],
+        ['[data-part=node] rect', 'fill'], ['[data-part=link] path', 'stroke'], ['[data-part=node] text', 'fill'],
         ['.lane', 'stroke'], ['.slant .shaft', 'stroke'], ['.lane-id', 'color'], ['.tick-words', 'fill'],
     ];
     return parts.flatMap(([part, paint]) => {

@@ -174,7 +174,7 @@ fn theme_set_by_the_host_applies_immediately_and_persists_across_runs() {
     perform_handshake(&page);
 
     let theme = "document.documentElement.dataset.theme";
-    let size = "document.querySelector('.stage-picture').style.getPropertyValue('--u')";
+    let size = "document.querySelector('[data-part=node] [paint-order]').getAttribute('font-size')";
     let before = page.eval_in_frame(size);
     send_request(&page, "theme", json!({ "type": "setTheme", "theme": "projector" }));
     wait_in_frame(&page, &format!("{size} !== {before}"));

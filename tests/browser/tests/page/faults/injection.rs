@@ -140,24 +140,24 @@ const ACTION_CASES: &[ActionCase] = &[
         ],
     },
     ActionCase {
-        script_prefix: "partition n3 n4 n5 | n1 n2",
+        script_prefix: "partition n3 n4 n5 c1 c2 | n1 n2",
         taps: &["Split the network", "n1…", "n2…", "Apply partition"],
         keys: &["1", "p", "2", "p", "Shift+P"],
     },
     ActionCase {
-        script_prefix: "partition n4 | n1 n2 n3 n5",
+        script_prefix: "partition n4 | n1 n2 n3 n5 c1 c2",
         taps: &["Split the network", "Leader alone", "Apply partition"],
-        keys: &["1", "p", "2", "p", "3", "p", "5", "p", "Shift+P"],
+        keys: &["1", "p", "2", "p", "3", "p", "5", "p", "6", "p", "7", "p", "Shift+P"],
     },
     ActionCase {
-        script_prefix: "partition n1 n4 | n2 n3 n5",
+        script_prefix: "partition n1 n4 c1 | n2 n3 n5 c2",
         taps: &["Split the network", "Leader in a minority", "Apply partition"],
-        keys: &["2", "p", "3", "p", "5", "p", "Shift+P"],
+        keys: &["2", "p", "3", "p", "5", "p", "7", "p", "Shift+P"],
     },
     ActionCase {
-        script_prefix: "partition n1 n2 | n4 n5",
+        script_prefix: "partition n1 n2 c1 | n4 n5 c2",
         taps: &["Split the network", "Bridge", "Apply partition"],
-        keys: &["4", "p", "5", "p", "3", "p", "p", "p", "Shift+P"],
+        keys: &["4", "p", "5", "p", "3", "p", "p", "p", "7", "p", "Shift+P"],
     },
     ActionCase {
         script_prefix: "cut n5 n4",
@@ -166,12 +166,12 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "heal all",
-        taps: &["n1…", "Cut off n1", "Heal the network"],
+        taps: &["n1…", "Cut off n1", "Reconnect n1"],
         keys: &["1", "c", "h"],
     },
     ActionCase {
         script_prefix: "command n1 put x 1",
-        taps: &["n1…", "Request of n1…", "Send"],
+        taps: &["n1…", "More…", "Request of n1…", "Send"],
         keys: &["1", "r", "go:Send", "Enter"],
     },
     ActionCase {
@@ -184,18 +184,18 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "corrupt m",
-        taps: &["MESSAGE", "Damage message…"],
-        keys: &["m", "Enter", "go:Damage message…", "Enter"],
+        taps: &["MESSAGE", "More…", "Damage"],
+        keys: &["m", "Enter", "go:More…", "Enter", "go:Damage", "Enter"],
     },
     ActionCase {
         script_prefix: "hurry m",
-        taps: &["MESSAGE", "Deliver now"],
-        keys: &["m", "Enter", "go:Deliver now", "Enter"],
+        taps: &["MESSAGE", "More…", "Deliver now"],
+        keys: &["m", "Enter", "go:More…", "Enter", "go:Deliver now", "Enter"],
     },
     ActionCase {
         script_prefix: "delay m",
-        taps: &["MESSAGE", "Delay by 50 ms"],
-        keys: &["m", "Enter", "go:Delay by 50 ms", "Enter"],
+        taps: &["MESSAGE", "Delay message…"],
+        keys: &["m", "Enter", "go:Delay message…", "Enter"],
     },
 ];
 

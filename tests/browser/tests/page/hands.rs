@@ -1,0 +1,139 @@
+//! Strokes and verbs, with real pointer and touch events at the nodes' coordinates.
+
+use browser::Page;
+use serde_json::json;
+
+type Point = (f64, f64);
+type Line = [Point; 3];
+
+fn centre(page: &Page, node: &str) -> Point {
+    let button = format!("document.querySelector('[data-node={node}]')");
+    page.wait_until(node, &button);
+    page.wait_for_next_frame();
+    page.centre_of(&button)
+}
+
+/// Returns a line of this length, halfway between two nodes, and turned by a right angle.
+fn line_between(page: &Page, (a, b): (&str, &str), length: f64) -> Line {
+    let (ax, ay) = centre(page, a);
+    let (bx, by) = centre(page, b);
+    let scale = length / (bx - ax).hypot(by - ay);
+    [-0.5, 0.0, 0.5].map(|it| {
+        ((ax + bx) / 2.0 + (ay - by) * it * scale, (ay + by) / 2.0 + (bx - ax) * it * scale)
+    })
+}
+
+/// Returns a short slanted line through the middle of a link.
+fn line_across_link(page: &Page, link: &str) -> Line {
+    let button = format!("document.querySelector('[data-link={link}]')");
+    page.wait_until(link, &button);
+    page.wait_for_next_frame();
+    let (x, y) = page.centre_of(&button);
+    [30.0, 5.0, -18.0].map(|by| (x + by, y - by))
+}
+
+fn drag_without_release(page: &Page, path: &[Point]) {
+    page.send_mouse_event("mousePressed", path[0]);
+    path[1..].iter().for_each(|at| page.send_mouse_event("mouseMoved", *at));
+}
+
+fn drag(page: &Page, path: &[Point]) {
+    drag_without_release(page, path);
+    page.send_mouse_event("mouseReleased", path[path.len() - 1]);
+}
+
+fn swipe(page: &Page, path: &[Point]) {
+    page.send_touch_event("touchStart", &[path[0]]);
+    path[1..].iter().for_each(|at| page.send_touch_event("touchMove", &[*at]));
+    page.send_touch_event("touchEnd", &[]);
+}
+
+#[test]
+fn raft_is_split_regrouped_and_healed_with_the_mouse() {
+    let page = Page::blank();
+    page.set_viewport_size(1440, 900);
+    page.goto(crate::RAFT_AFTER_ELECTION);
+    let (x, y) = centre(&page, "n1");
+    let line = [(x - 110.0, y - 20.0), (x - 50.0, y + 180.0), (x, centre(&page, "n4").1 + 40.0)];
+
+    drag_without_release(&page, &line);
+    let preview = page.eval("document.querySelector('.gesture').textContent").to_string();
+    assert!(
+        preview.contains("n4, n5, c1, c2: 2 of 5") && preview.contains("Release to split"),
+        "{preview}"
+    );
+    page.press_key("Escape");
+    page.send_mouse_event("mouseReleased", line[2]);
+    assert_eq!(
+        (page.timeline_actions().len(), page.eval("getSelection().toString()")),
+        (0, json!(""))
+    );
+
+    drag(&page, &line);
+    page.wait_for_action("partition n1 n2 n3 | n4 n5 c1 c2");
+    drag(&page, &[centre(&page, "c2"), centre(&page, "n1")]);
+    page.wait_for_action("partition n4 n5 c1 | n1 n2 n3 c2");
+
+    let (x, y) = centre(&page, "n4");
+    for kind in ["mousePressed", "mouseReleased"] {
+        let event = json!({ "type": kind, "x": x, "y": y, "button": "right", "clickCount": 1 });
+        page.send_cdp_command("Input.dispatchMouseEvent", event);
+    }
+    page.click("Write x = 1…");
+    page.wait_for_action("command c1 put x 1 at n4");
+    assert_eq!(page.eval(&format!("document.elementFromPoint({x}, {y}).dataset.node")), "n4");
+    assert!(page.has_control("Heal the network"), "the dock stays as it is");
+
+    page.click("Deselect");
+    page.click("Network split");
+    page.click("Heal the split");
+    page.wait_for_action("heal all");
+
+    for (lab, ends, length, cut) in [
+        ("bully", ("n3", "n4"), 380.0, "partition n4 n5 | n1 n2 n3"),
+        ("breaker", ("g1", "s1"), 300.0, "partition g1 | s1"),
+    ] {
+        page.goto(&format!("#/lab/{lab}?seed=1"));
+        page.wait_until(
+            "the picture",
+            &format!("document.querySelector('.parts-stage [data-node={}]')", ends.0),
+        );
+        drag(&page, &line_between(&page, ends, length));
+        page.wait_for_action(cut);
+    }
+
+    page.goto("#/");
+    page.wait_until("the cluster", "document.querySelector('.live .gesture')");
+    let (x, y) = page.centre_of("document.querySelector('.live .stage')");
+    drag(&page, &[(x - 220.0, y + 20.0), (x, y + 20.0), (x + 220.0, y + 20.0)]);
+    page.click("Heal the network");
+}
+
+#[test]
+fn a_finger_draws_only_in_the_partition_editor() {
+    let page = Page::blank();
+    page.set_viewport_size(390, 844);
+    let cases: [(&str, &dyn Fn() -> Line, &str); 3] = [
+        ("raft", &|| line_between(&page, ("n1", "n2"), 40.0), "partition n1 | n2"),
+        ("bully", &|| line_between(&page, ("n3", "n4"), 200.0), "partition n4 n5 | n1 n2 n3"),
+        ("breaker", &|| line_across_link(&page, "g1-s1"), "partition g1 | s1"),
+    ];
+
+    for (lab, line, cut) in cases {
+        page.goto("#/about");
+        page.goto(&format!("#/lab/{lab}?seed=1"));
+        let wire = line();
+        swipe(&page, &wire);
+        assert_eq!(page.timeline_actions().len(), 0, "{lab}");
+
+        page.reload();
+        page.wait_for_control("Options");
+        if !page.has_control("Split the network") {
+            page.touch_tap("Options");
+        }
+        page.touch_tap("Split the network");
+        swipe(&page, &wire);
+        page.wait_for_action(cut);
+        assert!(!page.has_control("Apply partition"), "{lab}");
+    }
+}
