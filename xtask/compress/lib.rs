@@ -35,6 +35,9 @@ pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
 pub fn xz(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut options = XzOptions::with_preset(9);
     options.lzma_options.dict_size = 4 << 20;
+    // WebAssembly and text have no alignment, so the previous byte predicts more than the position does.
+    options.lzma_options.pb = 0;
+    options.lzma_options.lc = 4;
     // The decompressor supports no other kind of checksum.
     options.set_check_sum_type(CheckType::Crc32);
     let mut packed = XzWriter::new(Vec::new(), options)?;

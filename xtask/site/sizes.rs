@@ -13,8 +13,16 @@ use std::path::Path;
 /// Extensions of files that are already compressed.
 const COMPRESSED_EXTENSIONS: &[&str] = &["br", "gz", "png", "jpg", "webp", "woff2", "zip"];
 
-/// The large files of the largest first visit, whose size a browser test limits.
-const MEASURED_FILES: [&str; 4] = ["page_bg.wasm", "system.wasm", "design.wasm", "embed.wasm"];
+/// The large files of the largest first visit and of a whole visit to Raft, whose sizes browser tests limit.
+const MEASURED_FILES: [&str; 7] = [
+    "page_bg.wasm",
+    "system.wasm",
+    "design.wasm",
+    "embed.wasm",
+    "raft.wasm",
+    "inside.wasm",
+    "share.wasm",
+];
 
 /// Writes a `.br` and a `.gz` beside each file. If `is_for_tests`, the other programs and texts are compressed quickly.
 pub fn compress(dist: &Path, is_for_tests: bool) -> Result<()> {
