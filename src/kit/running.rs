@@ -75,7 +75,15 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         let violated = broken.as_ref().map(Broken::to_string);
         let is_repairing = spec.is_repairing(world);
         let error_check = error.as_ref().and_then(|_| next_error_check(now, now, settle));
-        world.assess_last_step(Findings { error, violated, requests, is_repairing, settle });
+        let latent_error = spec.latent_error(world);
+        world.assess_last_step(Findings {
+            error,
+            latent_error,
+            violated,
+            requests,
+            is_repairing,
+            settle,
+        });
 
         // The assessment may have started a fault's settling time, which is one of the deadlines.
         self.update_next_deadline(now, error_check);
@@ -117,7 +125,9 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
             let is_repairing = spec.is_repairing(world);
             let error_check =
                 error.as_ref().and_then(|_| next_error_check(world.last().time, due, settle));
-            let findings = Findings { error, violated: None, requests, is_repairing, settle };
+            let latent_error = spec.latent_error(world);
+            let findings =
+                Findings { error, latent_error, violated: None, requests, is_repairing, settle };
             world.assess_at(findings, due);
             self.update_next_deadline(due, error_check);
         }

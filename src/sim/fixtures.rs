@@ -57,6 +57,6 @@ pub fn scene(count: u8) -> Scene {
         is_concealed: false,
         waiting: None,
         fault_inputs: Default::default(),
-        incident: None,
+        observations: Default::default(),
     }
 }

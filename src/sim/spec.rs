@@ -61,6 +61,12 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
+    /// Describes incorrect state that need not have an effect, such as a wrong bit in an unread record. The timeline shows
+    /// it as an error, but it advances no fault's stage, so a fault whose state is corrected in time counts as masked.
+    fn latent_error(&self, _world: &World<P>) -> Option<Phrase> {
+        None
+    }
+
     /// Returns the users of the service.
     fn audience(&self, _world: &World<P>) -> Audience {
         Audience::Dependents
@@ -285,7 +291,7 @@ pub struct Violation {
     pub time: Time,
 }
 
-/// The lab's service-level indicator: how many users are being served. `Display` gives the text in the fault strip.
+/// The lab's service-level indicator: how many users are being served. `Display` gives the text in a fault's history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Service {
     /// A plural noun for the users: `clients`, `nodes with a leader`.

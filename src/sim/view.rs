@@ -8,7 +8,7 @@ use serde::Serialize;
 use crate::msg;
 
 use super::faults::FaultInputs;
-use super::faults::incident::Incident;
+use super::faults::Observations;
 use super::faults::{Alarm, FaultRecord};
 use super::id::{MsgId, NodeId, StepIndex};
 use super::labels::{MessageLabel, NodeCaption};
@@ -295,8 +295,9 @@ pub struct Scene {
     pub(crate) waiting: Option<Rc<Waiting>>,
     #[serde(skip)]
     pub(crate) fault_inputs: FaultInputs,
+    /// The periods of errors, failures and damage so far.
     #[serde(skip)]
-    pub(crate) incident: Option<Rc<Incident>>,
+    pub observations: Observations,
 }
 
 /// A node in a [`Scene`].

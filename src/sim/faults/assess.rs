@@ -10,7 +10,7 @@ use crate::{Phrase, msg, tr};
 
 use super::blame::Signs;
 use super::evidence::{Harm, Weight};
-use super::{FAILURES_MAX, FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint, ServiceNote};
+use super::{FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint, ServiceNote};
 
 /// Upper bound on how long the system must stay free of errors and failures before a recovery is confirmed.
 pub const HOLD_MAX: Span = Span::from_secs(5);
@@ -21,7 +21,7 @@ const DEGRADED_TEXT: &str = msg!("recent answers were reduced");
 /// An error, and its translation for the fault records.
 #[derive(Debug)]
 pub(super) struct Error {
-    phrase: Phrase,
+    pub phrase: Phrase,
     pub text: String,
 }
 
@@ -38,6 +38,8 @@ impl Error {
 pub struct Findings<'a> {
     /// Description of the incorrect internal state, if any.
     pub error: Option<Phrase>,
+    /// See [`Spec::latent_error`](crate::Spec::latent_error).
+    pub latent_error: Option<Phrase>,
     /// Description of the invariant that this step violated, if any.
     pub violated: Option<String>,
     /// The clients' requests and their outcomes.
@@ -80,22 +82,26 @@ impl Ledger {
         step: StepIndex,
     ) {
         let reported = std::mem::take(&mut self.step_changes);
-        let requests = findings.requests;
-        let at = RunPoint { time, step, node: None };
-        self.assess_faults(findings, at);
-        self.track_incident(requests, at, None);
+        self.assess(findings, RunPoint { time, step, node: None }, None);
         let mut changes = std::mem::replace(&mut self.step_changes, reported);
         self.pending_changes.append(&mut changes);
     }
 
-    pub(crate) fn assess(&mut self, findings: Findings<'_>, at: RunPoint) {
-        let requests = findings.requests;
-        self.assess_faults(findings, at);
-        self.track_incident(requests, at, Some(at.step));
+    /// Assesses the findings. `step` is `None` between two steps.
+    pub(crate) fn assess(
+        &mut self,
+        mut findings: Findings<'_>,
+        at: RunPoint,
+        step: Option<StepIndex>,
+    ) {
+        let latent_error = findings.latent_error.take();
+        let damage = findings.requests.damage();
+        self.assess_faults(findings, at, step);
+        self.record_wrong_state(latent_error, damage, at.time, step);
     }
 
-    fn assess_faults(&mut self, findings: Findings<'_>, at: RunPoint) {
-        let Findings { error, violated, requests, is_repairing, settle } = findings;
+    fn assess_faults(&mut self, findings: Findings<'_>, at: RunPoint, step: Option<StepIndex>) {
+        let Findings { error, violated, requests, is_repairing, settle, .. } = findings;
 
         self.is_repairing = is_repairing;
         if requests.is_backlog_growing() {
@@ -146,7 +152,7 @@ impl Ledger {
         let not_served = is_failing.then_some(Phrase::verbatim(NOT_SERVED));
         let error = violated.map(Phrase::verbatim).or(error).or(not_served);
         self.record_error_state(error, is_failing, at);
-        self.record_downtime(service.failed, at.time);
+        self.observations.record_failure(service.failed, requests, at.time, step);
         self.service = Some(service);
 
         if is_severe || (self.has_worked && self.error.is_some()) {
@@ -204,28 +210,6 @@ impl Ledger {
             (false, false) => {}
         }
         self.is_failing = is_failing;
-    }
-
-    fn record_downtime(&mut self, fails: bool, now: Time) {
-        let failed_before = self.service.as_ref().is_some_and(|service| service.failed);
-        if !fails && !failed_before {
-            return;
-        }
-
-        let failures = Rc::make_mut(&mut self.failure_intervals);
-        match failures.last_mut() {
-            // Extend the current interval, which ends when users are served again.
-            Some((_, until)) if failed_before => *until = now,
-            Some(_) | None => failures.push((now, now)),
-        }
-
-        if failures.len() > FAILURES_MAX {
-            let pause = |index: &usize| failures[*index].0.since(failures[index - 1].1);
-            let shortest =
-                (1..failures.len()).min_by_key(pause).expect("there are at least two intervals");
-            failures[shortest - 1].1 = failures[shortest].1;
-            failures.remove(shortest);
-        }
     }
 
     /// Returns the indices of the faults with an ongoing error or failure. The design flaw is never included.

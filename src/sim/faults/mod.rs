@@ -5,8 +5,8 @@
 //!      └ latent     └ masked
 //! ```
 //!
-//! The ledger is the single source for everything that shows these stages: the fault strip, the diagram, the counters,
-//! the narration, comparisons and exports. The terms are those of Avizienis, Laprie, Randell and Landwehr (2004): a
+//! The ledger is the single source for everything that shows these stages: scripts, marks, the diagram, the narration,
+//! comparisons and exports. It also keeps the [`Observations`] that the timeline plots. The terms are those of Avizienis, Laprie, Randell and Landwehr (2004): a
 //! *fault* is the cause, an *error* is incorrect internal state, and a *failure* is harm to a client.
 //!
 //! | stage | when it is reached |
@@ -56,11 +56,11 @@
 mod assess;
 mod blame;
 mod evidence;
-pub mod incident;
 mod inputs;
 mod interventions;
 mod note;
 mod pending;
+mod periods;
 mod record;
 mod stage;
 
@@ -68,6 +68,7 @@ pub use assess::{Findings, HOLD_MAX};
 pub(crate) use evidence::{FOREVER, FaultKind, SIGNIFICANT_DELAY};
 pub(crate) use inputs::FaultInputs;
 pub use note::ServiceNote;
+pub use periods::{Harm, Observations, PERIODS_MAX, Period, Periods};
 pub use record::{FaultRecord, HistoryEntry};
 pub use stage::{FaultStage, StageChange};
 
@@ -110,10 +111,6 @@ pub(crate) const RECORDS_MAX: usize = 256;
 /// Maximum number of entries in one fault's history. When the limit is exceeded, an entry is evicted: the oldest entry
 /// whose stage occurs again later in the history.
 pub const HISTORY_MAX: usize = 64;
-
-/// Maximum number of failure intervals kept. When the limit is exceeded, the two intervals with the shortest gap
-/// between them are merged.
-pub const FAILURES_MAX: usize = 256;
 
 /// All faults of a run, together with the current state of the system and its service.
 #[derive(Clone, Debug, Default)]
@@ -163,8 +160,7 @@ pub struct Ledger {
     last_unhealthy_at: Time,
     /// The service after the last step, or `None` before the first step.
     service: Option<Service>,
-    /// Intervals in which users were not served. The last one may be ongoing.
-    failure_intervals: Rc<Vec<(Time, Time)>>,
+    pub(crate) observations: Observations,
     /// Whether the system has ever worked.
     has_worked: bool,
     /// The settling time as of the last step.
@@ -185,9 +181,6 @@ pub struct Ledger {
     step_changes: Vec<StageChange>,
     /// Stage changes since the last step, which the next step will report.
     pending_changes: Vec<StageChange>,
-    pub(crate) incident: Option<Rc<incident::Incident>>,
-    /// The stages that faults have reached since `incident` was last updated, each with its note.
-    untracked_stages: Vec<(FaultStage, String)>,
 }
 
 /// A point in a run: the time, the step, and the node involved.
@@ -236,7 +229,7 @@ impl Ledger {
 
     /// Returns the intervals in which users were not served, oldest first.
     pub fn failures(&self) -> &[(Time, Time)] {
-        &self.failure_intervals
+        self.observations.failures.spans()
     }
 
     pub(super) fn begin_step(&mut self) {
@@ -507,7 +500,15 @@ impl Ledger {
         self.open_fault_count = self.open_fault_count.max(1);
         let fault = Some(self.faults[index].id);
         self.step_changes.push(StageChange { fault, stage, by, note: note.clone(), service: None });
-        self.untracked_stages.push((stage, note.clone()));
+        match stage {
+            FaultStage::Detected => {
+                self.observations.detections.add_instant(time, step, note.as_str().into())
+            }
+            FaultStage::FalseAlarm => {
+                self.observations.false_alarms.add_instant(time, step, note.as_str().into())
+            }
+            _ => {}
+        }
 
         let fault = self.record_mut(index);
         if fault.history.len() == HISTORY_MAX {

@@ -69,6 +69,11 @@ impl FaultRecord {
         last.is_some_and(|reached| harm(reached.stage))
     }
 
+    /// Returns whether the fault has a failure whose recovery is not confirmed yet.
+    pub fn has_open_failure(&self) -> bool {
+        self.has_reached_since_recovery(FaultStage::Failure)
+    }
+
     /// Returns whether the fault has ever reached this stage.
     pub fn has(&self, stage: FaultStage) -> bool {
         self.reached(stage).is_some()

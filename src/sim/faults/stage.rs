@@ -47,7 +47,7 @@ impl FaultStage {
         }
     }
 
-    /// Returns a one-sentence explanation for the fault strip and the glossary.
+    /// Returns a one-sentence explanation for the timeline and the glossary.
     pub fn meaning(self) -> &'static str {
         match self {
             FaultStage::Introduced => {

@@ -28,6 +28,24 @@ impl Phrase {
     pub fn verbatim(text: impl Into<Cow<'static, str>>) -> Phrase {
         Phrase(Content::Verbatim(text.into()))
     }
+
+    /// Returns whether two phrases differ at most in their numbers and their verbatim arguments.
+    pub(crate) fn has_same_words(&self, other: &Phrase) -> bool {
+        let is_value = |it: &Phrase| matches!(it.0, Content::Number(_) | Content::Verbatim(_));
+        let are_alike = |own: &[Phrase], others: &[Phrase]| {
+            own.iter().zip(others).all(|(a, b)| is_value(a) && is_value(b) || a.has_same_words(b))
+        };
+
+        match (&self.0, &other.0) {
+            (Content::Template(a, own), Content::Template(b, others)) => {
+                a == b && are_alike(own, others)
+            }
+            (Content::Plural(_, a, own), Content::Plural(_, b, others)) => {
+                a == b && are_alike(own, others)
+            }
+            _ => self == other,
+        }
+    }
 }
 
 impl Display for Phrase {

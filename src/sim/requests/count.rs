@@ -33,7 +33,7 @@ pub struct UserCount {
     pub failed: u32,
     /// See [`UserState::Idle`].
     pub idle: u32,
-    /// The time since the last success, if that is a whole [`WINDOW`] or more.
+    /// The time since the last good or late answer, if that is a whole [`WINDOW`] or more.
     pub silence: Option<Span>,
     /// Whether the lab has client nodes, and all of them are down or paused.
     pub are_clients_stopped: bool,
@@ -94,7 +94,10 @@ impl RequestLog {
 
     pub(crate) fn count(&self, now: Time, is_stopped: &[bool]) -> UserCount {
         let mut count = UserCount::from(&self.service());
-        count.silence = self.last_served_at.map(|it| now.since(it)).filter(|it| *it >= WINDOW);
+        // A late answer ends its user's failure, and so the silence too.
+        let late_answer = self.last_harm.filter(|(.., outcome)| *outcome == Outcome::Late);
+        let answered_at = self.last_served_at.max(late_answer.map(|(at, ..)| at));
+        count.silence = answered_at.map(|it| now.since(it)).filter(|it| *it >= WINDOW);
         count.are_clients_stopped = are_all_stopped(is_stopped);
         match self.audience {
             Audience::Crowd(_) | Audience::Dependents => count.waiting = self.waiting(now),

@@ -428,7 +428,8 @@ impl<P: Protocol> World<P> {
 
     /// Updates the fault stages from the findings after the last step.
     pub fn assess_last_step(&mut self, findings: Findings<'_>) {
-        self.core.ledger.assess(findings, self.core.last_step_position());
+        let at = self.core.last_step_position();
+        self.core.ledger.assess(findings, at, Some(at.step));
     }
 
     /// Updates the fault stages at `time`, which lies between two steps. This is needed when a deadline passes between

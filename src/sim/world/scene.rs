@@ -41,7 +41,7 @@ impl Core {
             is_concealed: false,
             waiting: self.waiting(nodes),
             fault_inputs: self.ledger.inputs.clone(),
-            incident: self.ledger.incident.clone(),
+            observations: self.ledger.observations.clone(),
         }
     }
 

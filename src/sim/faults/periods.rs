@@ -1,0 +1,199 @@
+//! What was true when: the periods of errors, failures and damage, and the times of detections. The timeline's lanes
+//! plot them. They are not part of the digest.
+
+use std::rc::Rc;
+
+use crate::requests::{Outcome, RequestLog};
+use crate::{Phrase, Service, StepIndex, Time};
+
+use super::{Ledger, NOT_SERVED};
+
+/// Maximum number of periods of one kind. Beyond it, the two with the shortest gap between them are merged.
+pub const PERIODS_MAX: usize = 256;
+
+/// The periods of a run, by kind.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Observations {
+    /// A new period begins when the description changes in more than its numbers.
+    pub errors: Periods<Phrase>,
+    /// Each period has its first harm.
+    pub failures: Periods<Harm>,
+    /// Each period has its latest description.
+    pub damage: Periods<Rc<str>>,
+    /// The instants at which a node noticed a problem, with their descriptions.
+    pub detections: Periods<Rc<str>>,
+    /// The instants at which a node suspected another that could answer, with their descriptions.
+    pub false_alarms: Periods<Rc<str>>,
+}
+
+/// The first harm of a failure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Harm {
+    /// How the request ended. It is `None` if the users send no requests.
+    pub outcome: Option<Outcome>,
+    /// The index of the client, in a lab that has individual clients.
+    pub client: Option<usize>,
+    /// The service just afterwards.
+    pub service: Service,
+}
+
+/// Periods that do not overlap, oldest first. Clones share their memory until one of them changes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Periods<T> {
+    spans: Rc<Vec<(Time, Time)>>,
+    details: Rc<Vec<(Option<StepIndex>, Rc<T>)>>,
+    is_ongoing: bool,
+}
+
+/// One of [`Periods`].
+#[derive(Debug, PartialEq)]
+pub struct Period<'a, T> {
+    /// When it began.
+    pub start: Time,
+    /// The step in which it began, unless a deadline passed between two steps.
+    pub step: Option<StepIndex>,
+    /// When it ended.
+    pub end: Option<Time>,
+    /// What was true.
+    pub detail: &'a T,
+}
+
+impl<T> Default for Periods<T> {
+    fn default() -> Periods<T> {
+        Periods { spans: Rc::default(), details: Rc::default(), is_ongoing: false }
+    }
+}
+
+impl<T> Periods<T> {
+    /// Returns the periods, oldest first.
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = Period<'_, T>> {
+        (0..self.spans.len()).map(|index| {
+            let (start, end) = self.spans[index];
+            let (step, detail) = &self.details[index];
+            let has_ended = !self.is_ongoing || index + 1 < self.spans.len();
+            Period { start, step: *step, end: has_ended.then_some(end), detail: &**detail }
+        })
+    }
+
+    /// Returns the start and the end of each period. An ongoing one ends when it was last observed.
+    pub fn spans(&self) -> &[(Time, Time)] {
+        &self.spans
+    }
+
+    /// Returns the detail of the ongoing period, if there is one.
+    pub fn ongoing(&self) -> Option<&T> {
+        self.details.last().filter(|_| self.is_ongoing).map(|(_, detail)| &**detail)
+    }
+
+    fn begin(&mut self, now: Time, step: Option<StepIndex>, detail: T) {
+        self.end(now);
+        self.is_ongoing = true;
+        let spans = Rc::make_mut(&mut self.spans);
+        let details = Rc::make_mut(&mut self.details);
+        spans.push((now, now));
+        details.push((step, Rc::new(detail)));
+
+        if spans.len() > PERIODS_MAX {
+            // The ongoing period keeps its own start and detail.
+            let gap = |index: &usize| spans[*index].0.since(spans[index - 1].1);
+            let closest = (1..PERIODS_MAX).min_by_key(gap).expect("there are several periods");
+            spans[closest - 1].1 = spans[closest].1;
+            spans.remove(closest);
+            details.remove(closest);
+        }
+    }
+
+    fn extend(&mut self, now: Time) {
+        if self.is_ongoing {
+            Rc::make_mut(&mut self.spans).last_mut().expect("a period is ongoing").1 = now;
+        }
+    }
+
+    fn end(&mut self, now: Time) {
+        self.extend(now);
+        self.is_ongoing = false;
+    }
+
+    fn replace_detail(&mut self, detail: T) {
+        Rc::make_mut(&mut self.details).last_mut().expect("a period is ongoing").1 =
+            Rc::new(detail);
+    }
+
+    /// Adds a period without duration.
+    pub(super) fn add_instant(&mut self, now: Time, step: StepIndex, detail: T) {
+        self.begin(now, Some(step), detail);
+        self.is_ongoing = false;
+    }
+}
+
+impl Observations {
+    /// Records whether users are being harmed. `step` is `None` between two steps.
+    pub(super) fn record_failure(
+        &mut self,
+        has_failed: bool,
+        requests: &RequestLog,
+        now: Time,
+        step: Option<StepIndex>,
+    ) {
+        if !has_failed {
+            self.failures.end(now);
+        } else if self.failures.is_ongoing {
+            self.failures.extend(now);
+        } else {
+            let outcome = requests.harm_at_current_time().map(|(_, outcome)| outcome);
+            let client = outcome.and(requests.last_harmed_client());
+            self.failures.begin(now, step, Harm { outcome, client, service: requests.service() });
+        }
+    }
+}
+
+impl Ledger {
+    /// Records the error and the damage after an assessment. `step` is `None` between two steps.
+    #[inline]
+    pub(super) fn record_wrong_state(
+        &mut self,
+        latent_error: Option<Phrase>,
+        damage: Option<&str>,
+        now: Time,
+        step: Option<StepIndex>,
+    ) {
+        let reported = self.error.as_ref().filter(|it| it.text != NOT_SERVED);
+        let error = reported.map(|it| &it.phrase).or(latent_error.as_ref());
+        let error = error.filter(|_| !self.is_starting(now, self.settle));
+
+        let errors = &mut self.observations.errors;
+        match (errors.ongoing(), error) {
+            (_, None) => errors.end(now),
+            (Some(old), Some(new)) if old == new => {}
+            (Some(old), Some(new)) if old.has_same_words(new) => errors.replace_detail(new.clone()),
+            (_, Some(new)) => errors.begin(now, step, new.clone()),
+        }
+
+        let periods = &mut self.observations.damage;
+        match (periods.ongoing(), damage) {
+            (_, None) => periods.end(now),
+            (Some(old), Some(new)) if **old == *new => {}
+            (Some(_), Some(new)) => periods.replace_detail(new.into()),
+            (None, Some(new)) => periods.begin(now, step, new.into()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_closest_periods_merge_and_the_ongoing_one_stays() {
+        let mut periods = Periods::default();
+        for index in 0..PERIODS_MAX as u64 {
+            periods.begin(Time(100 * index), None, index);
+            periods.end(Time(100 * index + if index == 7 { 90 } else { 10 }));
+        }
+        periods.begin(Time(25_511), None, 999);
+
+        assert_eq!(periods.spans().len(), PERIODS_MAX);
+        assert_eq!(periods.spans()[7], (Time(700), Time(810)));
+        assert_eq!(periods.ongoing(), Some(&999));
+    }
+}
