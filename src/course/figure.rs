@@ -39,8 +39,8 @@ pub struct Figure {
     pub speed: Span,
     /// Whether the figure restarts at its end.
     pub is_looping: bool,
-    /// Whether the fault chain is shown below the picture.
-    pub has_chain: bool,
+    /// Whether the lamps of the three lanes are shown below the picture.
+    pub has_lamps: bool,
     /// Whether the ends of the nodes' logs are shown below the picture.
     pub has_logs: bool,
     /// The sliders, in the author's order.
@@ -89,7 +89,7 @@ impl Figure {
             end,
             script,
             embed,
-            has_chain: shown.iter().any(|name| name == "chain"),
+            has_lamps: shown.iter().any(|name| name == "chain"),
             has_logs: shown.iter().any(|name| name == "logs"),
             shown: picture_parts(shown),
             settings: Vec::new(),

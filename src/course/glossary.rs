@@ -2,7 +2,8 @@
 
 use faultline_sim::language::{Message, in_english, translate, translate_in};
 
-use faultline_play::explain::faults::strip::{STAGES, stage_meaning};
+use faultline_play::explain::faults::stages::STAGES;
+use faultline_sim::faults::FaultStage;
 
 /// The context in which the names of terms are translated.
 const TERM_CONTEXT: &str = "glossary";
@@ -566,9 +567,9 @@ static CHAPTERS: &[Chapter] = &[
     Chapter { title: "Faultline's own terms", terms: FAULTLINE_TERMS },
 ];
 
-/// Returns the fault stages as terms, named as in the fault strip.
+/// Returns the fault stages as terms.
 fn stage_terms() -> Vec<Term> {
-    let of = |stage| cited_term("", stage_meaning(stage), AVIZIENIS_CITATION, &[]);
+    let of = |stage: FaultStage| cited_term("", stage.meaning(), AVIZIENIS_CITATION, &[]);
     STAGES.into_iter().map(|stage| Term { name: stage.word(), ..of(stage) }).collect()
 }
 

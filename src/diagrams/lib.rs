@@ -35,6 +35,7 @@ mod cursor;
 mod density;
 mod diagram;
 pub mod disc;
+pub mod lanes;
 mod legend;
 mod link_labels;
 pub mod logs;

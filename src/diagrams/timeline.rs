@@ -1,10 +1,8 @@
-//! The timeline's scale, and the requests, outages and actions along it.
+//! The timeline's scale, and the requests and actions along it.
 
 use std::mem::discriminant;
 
-use faultline_sim::faults::FaultStage;
 use faultline_sim::requests::RequestHistory;
-use faultline_sim::requests::WINDOW;
 use faultline_sim::round::smallest_round;
 use faultline_sim::{Input, Scene, Span, Time};
 
@@ -119,63 +117,6 @@ pub fn group_overlapping(positions: &[f64], width: f64) -> Vec<std::ops::Range<u
         }
     }
     clusters
-}
-
-/// Returns the periods in which users are not served although no request ends, so that there are no bars. Each lasts from
-/// a harmed request to the next outcome or recovery, or else to the present. They are
-/// clipped to the failures that the run has recorded.
-pub fn silent_outages(scene: &Scene) -> Vec<(Time, Time)> {
-    let (interval, counts) = scene.requests.intervals();
-    let start_of = |index: usize| Time(interval.us() * index as u64);
-    let has_several_clients = scene.requests.goal_window().is_none()
-        && scene.nodes.iter().filter(|it| it.id.is_client()).count() > 1;
-    let outage = |index: usize| {
-        let from = start_of(index + 1);
-        // A window of anonymous users would have forgotten this request, so a particular user is still not served.
-        let is_last = || counts[index + 1..].iter().all(|it| it.harmed() == 0);
-        if scene.service.failed
-            && scene.requests.goal_window().is_none()
-            && from + WINDOW < scene.time
-            && is_last()
-        {
-            return Some((from, scene.time));
-        }
-
-        let harm = counts[index + 1..].iter().position(|it| it.harmed() > 0);
-        let limit = harm.map_or(scene.time, |gap| start_of(index + 1 + gap));
-        let failure =
-            scene.failures.iter().find(|it| it.0 <= from && from + WINDOW < it.1.min(limit));
-        if let Some((_, end)) = failure
-            && has_several_clients
-        {
-            return Some((from, limit.min(*end)));
-        }
-
-        let gap = counts[index + 1..].iter().position(|it| it.served() + it.harmed() > 0);
-        let next = match gap {
-            Some(0) => return None,
-            Some(gap) => start_of(index + 1 + gap),
-            None => return Some((from, scene.time)),
-        };
-
-        let entries = scene.faults.iter().flat_map(|fault| &fault.history);
-        let recoveries =
-            entries.filter(|it| it.stage == FaultStage::Recovered && it.time >= start_of(index));
-        Some((from, recoveries.map(|it| it.time).fold(next, Time::min)))
-    };
-
-    let harmed = (0..counts.len()).filter(|index| counts[*index].harmed() > 0);
-    let mut outages = Vec::new();
-    for (from, to) in harmed.filter_map(outage) {
-        for (index, &(start, end)) in scene.failures.iter().enumerate() {
-            // An ongoing failure is recorded only up to the last step.
-            let is_ongoing = scene.service.failed && index + 1 == scene.failures.len();
-            let from = from.max(start);
-            let to = if is_ongoing { to } else { to.min(end) };
-            outages.extend((from < to).then_some((from, to)));
-        }
-    }
-    outages
 }
 
 /// What an action did to the system. A group of markers is named after its action with the greatest effect.

@@ -1,4 +1,4 @@
-//! Checks that the fault strip, diagram, counters, log and exports agree throughout every script, and under random
+//! Checks that the ledger, diagram, counters, log and exports agree throughout every script, and under random
 //! faults.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,7 +14,7 @@ use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{FaultId, Scene, Service, Span, Step, Time};
 
 use crate::content::all_scripts;
-use crate::ranges::fault_strip_contradiction;
+use crate::ranges::ledger_contradiction;
 use crate::{Suite, effort};
 
 /// Number of steps between two checks of the whole scene. The scene is also checked whenever a fault changes its stage.
@@ -57,7 +57,7 @@ impl ConsistencyChecker {
         let is_due = !step.faults.is_empty() || step.index.is_multiple_of(CHECK_EVERY_STEPS);
         if self.inconsistency.is_none() && is_due {
             let scene = run.scene();
-            let inconsistency = fault_strip_contradiction(&scene).or_else(|| shading_error(&scene));
+            let inconsistency = ledger_contradiction(&scene).or_else(|| shading_error(&scene));
             self.inconsistency = inconsistency.or_else(|| self.stage_error(&scene));
         }
     }
@@ -75,7 +75,7 @@ impl ConsistencyChecker {
         (!is_right).then(|| format!("users are {now} after @{}: {sentence}", step.index))
     }
 
-    /// Returns an error if the fault stages that the steps reported differ from the stages in the fault strip.
+    /// Returns an error if the fault stages that the steps reported differ from the stages in the ledger.
     fn stage_error(&self, scene: &Scene) -> Option<String> {
         let observed = |fault: &FaultRecord| {
             self.stages.get(&fault.id).map(|observed| summarize_stages(observed))

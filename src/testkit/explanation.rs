@@ -1,16 +1,16 @@
-//! The properties of the chain, the count, the headline and "What caused this?", which hold in any run of any lab.
+//! The properties of the lanes, the count, the headline and "What caused this?", which hold in any run of any lab.
 
 use std::rc::Rc;
 
 use faultline_play::analysis::causes::{Experiment, Harm, Question};
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::faults::chain::{IncidentStep, incident_chain};
+use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
 use faultline_play::explain::headline::{CheckedHeadline, false_claims};
 use faultline_play::explain::press::Presses;
 use faultline_play::jobs::RunningTask;
 use faultline_play::{Limits, REPLAY_MAX, Script, Session, watch_script};
 use faultline_sim::Span;
-use faultline_sim::faults::FaultStage;
+use faultline_sim::faults::NOT_SERVED;
 
 /// Returns a session at the end of a script.
 pub fn session_after(script: &Script) -> Session {
@@ -30,9 +30,18 @@ pub fn check_run(script: &Script) {
         session.seek_time(time);
         check_observations(&session);
     }
+
+    // The session has arrived by seeking backwards and in jumps. A link replays the run.
+    let mut linked = Session::play_script(&session.shared()).expect("the script starts");
+    linked.seek_time(session.clock());
+    assert_eq!(
+        linked.run().outline().observations,
+        session.run().outline().observations,
+        "{script}"
+    );
 }
 
-/// Checks the chain, the count and the headline at the playhead.
+/// Checks the lanes, the count and the headline at the playhead.
 pub fn check_observations(session: &Session) {
     let lab = session.lab();
     let run = session.run();
@@ -50,17 +59,36 @@ pub fn check_observations(session: &Session) {
     assert_eq!(false_claims(lab, run, &scene), [], "{script}");
 
     let faults = Fault::all(session.setup(), &scene, &Presses::of(session));
-    let steps = incident_chain(lab, &scene, &faults);
-    let mut times = steps.iter().filter_map(IncidentStep::time);
-    assert!(times.all(|it| it <= scene.time), "{steps:?}\n{script}");
+    let lanes = Lanes { lab, scene: &scene, faults: &faults };
+    let entries = lanes.entries();
+    let is_past =
+        |it: &Entry<'_>| it.start <= it.end.unwrap_or(scene.time) && it.end <= Some(scene.time);
+    assert!(entries.iter().all(is_past), "{entries:?}\n{script}");
 
-    let has = |stage| steps.iter().any(|it| it.stage == stage && it.reached.is_some());
-    let has_ended = has(FaultStage::Recovered) || has(FaultStage::Masked);
-    assert!(!scene.service.failed || has(FaultStage::Failure) && !has_ended, "{steps:?}\n{script}");
-    assert!(
-        !has_ended || has(FaultStage::Recovered) == has(FaultStage::Failure),
-        "{steps:?}\n{script}"
+    let is_lit = |lane| lanes.ongoing(lane).is_some();
+    let has_damage =
+        entries.iter().any(|it| matches!(it.subject, Subject::Damage(_)) && it.end.is_none());
+    let has_setting =
+        faults.iter().any(|it| it.is_change() && !it.is_harmless_change() && it.ended.is_none());
+    assert_eq!(
+        is_lit(Lane::Fault),
+        has_setting || scene.faults.iter().any(|it| it.present),
+        "{entries:?}\n{script}"
     );
+    assert_eq!(
+        is_lit(Lane::Failure),
+        count.failed > 0 && scene.service.failed,
+        "{entries:?}\n{script}"
+    );
+    assert_eq!(has_damage, scene.damage.is_some(), "{entries:?}\n{script}");
+
+    // Only start-up may hide an error, and nothing is drawn before it ends.
+    let is_starting =
+        entries.iter().all(|it| it.subject.lane() == Lane::Fault || it.subject.mark().is_some());
+    if let Some(error) = scene.error.as_deref().filter(|it| *it != NOT_SERVED && !is_starting) {
+        let shown = scene.observations.errors.ongoing().map(ToString::to_string);
+        assert_eq!(shown.as_deref(), Some(error), "{script}");
+    }
 }
 
 /// Checks that each row's script has the harm that the row shows, and that the full set repeats the run.

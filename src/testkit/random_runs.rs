@@ -72,7 +72,7 @@ pub fn overlapping_faults_pass_every_check(suite: &Suite) {
     assert!(problems.is_empty(), "{}", problems.join("\n\n"));
 }
 
-/// Asserts that the fault strip, the diagram, the narration and the clients' log agree in the steps that `play` reports.
+/// Asserts that the ledger, the diagram, the narration and the clients' log agree in the steps that `play` reports.
 fn check_verdicts<T>(
     suite: &Suite,
     faults: &FaultRun,

@@ -1,10 +1,9 @@
-//! Varies the lab's parameters over their whole ranges. A run without faults must raise no alarm, and the fault strip
+//! Varies the lab's parameters over their whole ranges. A run without faults must raise no alarm, and the ledger
 //! must always match the state of the service.
 
 use faultline_kit::{Lab, Param, Setup};
 use faultline_play::analysis::search::{Attack, attack, run_until};
-use faultline_play::explain::faults::strip::strip_row;
-use faultline_sim::faults::FaultStage;
+use faultline_sim::faults::FaultRecord;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Scene, Span, Time};
 
@@ -62,24 +61,17 @@ fn random_setup(lab: &'static Lab, seed: u64, is_deterministic: bool) -> Setup {
     made.unwrap_or_else(|| panic!("{}: no combination of parameters is valid", lab.id))
 }
 
-/// Returns an error if the fault strip contradicts the state of the service.
-pub(crate) fn fault_strip_contradiction(scene: &Scene) -> Option<String> {
-    let fails = |fault| {
-        let row = strip_row(Some(fault));
-        let is = |stage| row.cells.iter().any(|it| it.stage == stage && it.reached.is_some());
-        is(FaultStage::Failure) && !is(FaultStage::Recovered)
-    };
-
-    let on_strip = scene.faults.iter().any(fails);
+/// Returns an error if the ledger contradicts the state of the service.
+pub(crate) fn ledger_contradiction(scene: &Scene) -> Option<String> {
     let failed = scene.service.failed;
     if failed && scene.service.failing == 0 {
         return Some(format!("at {} the service has failed, but no client is failing", scene.time));
     }
 
-    // The strip may still show a failure while it waits for proof of the recovery.
-    (failed && !on_strip).then(|| {
+    // The ledger may still have a failure while it waits for proof of the recovery.
+    (failed && !scene.faults.iter().any(FaultRecord::has_open_failure)).then(|| {
         let histories: Vec<_> = scene.faults.iter().map(|it| (&it.what, &it.history)).collect();
-        format!("at {} {}, and the strip says: {histories:#?}", scene.time, scene.service)
+        format!("at {} {}, and the ledger says: {histories:#?}", scene.time, scene.service)
     })
 }
 
@@ -114,7 +106,7 @@ pub fn problem_without_faults(setup: &Setup) -> Option<String> {
 
     let restarted = run.holds("no-restart") == Some(false);
     let restarted = restarted.then(|| "a server is restarted".to_string());
-    violated.or(alarm).or(restarted).or_else(|| fault_strip_contradiction(&scene))
+    violated.or(alarm).or(restarted).or_else(|| ledger_contradiction(&scene))
 }
 
 /// Checks [`problem_without_faults`] for extreme and random parameter values.
@@ -143,7 +135,7 @@ pub fn the_fault_strip_matches_the_service_under_random_faults(suite: &Suite) {
 
         for _ in 0..20 {
             let scene = attacked.run.scene();
-            if let Some(it) = fault_strip_contradiction(&scene) {
+            if let Some(it) = ledger_contradiction(&scene) {
                 problems.push(format!("{setup}: {it}"));
                 break;
             }

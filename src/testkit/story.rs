@@ -7,6 +7,9 @@ use faultline_kit::headline::Facts;
 use faultline_kit::{Lab, Setup};
 use faultline_picture::Layout;
 use faultline_play::Session;
+use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::lanes::Lanes;
+use faultline_play::explain::press::Presses;
 use faultline_play::story::{Caption, Story, StoryProgress};
 use faultline_sim::Fact;
 
@@ -18,6 +21,10 @@ use crate::drawn::Drawn;
 const WORDS_MAX: usize = 24;
 const STOPS_PER_PART_MAX: usize = 4;
 const STOPS_MAX: usize = 16;
+
+/// The words with which a stop speaks of what the lanes show.
+const LANE_WORDS: [&str; 7] =
+    ["error", "fail", "detected", "detects", "false alarm", "recover", "served again"];
 
 /// Checks each stop of the lab's story, if it has one.
 pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
@@ -44,6 +51,10 @@ pub fn written_story_problems(
     problems.extend(long.map(|it| format!("“{}” has over {STOPS_PER_PART_MAX} stops.", it.label)));
     if story.parts.iter().flat_map(|it| &it.captions).count() > STOPS_MAX {
         problems.push(format!("The story has over {STOPS_MAX} stops."));
+    }
+
+    if story.parts[0].label.starts_with("Start again") {
+        problems.push("The first button cannot start again, because nothing has begun.".into());
     }
 
     let mut session = Session::new(Setup::new(lab, 1)).expect("the lab starts");
@@ -78,6 +89,8 @@ fn stop_problems(caption: &Caption, session: &Session, vocabulary: &Vocabulary) 
         problems.push("The stop has no evidence. Add a `shows` line below it.".into());
     }
 
+    problems.extend(check_lamps(caption, session).err());
+
     for layout in Layout::ALL {
         let drawn = Drawn::in_area(session, layout.size());
         let check = |line: &&str| line.parse::<Assertion>()?.check_picture(&drawn, vocabulary);
@@ -92,6 +105,24 @@ fn stop_problems(caption: &Caption, session: &Session, vocabulary: &Vocabulary) 
         problems.extend(failures.chain(missing).map(|why| format!("In the {name} layout, {why}")));
     }
     problems
+}
+
+/// Checks a stop's `lamps` line, which it needs if it speaks of what the lanes show.
+fn check_lamps(caption: &Caption, session: &Session) -> Result<(), String> {
+    let scene = session.scene();
+    let faults = Fault::all(session.setup(), &scene, &Presses::of(session));
+    let lit = Lanes { lab: session.lab(), scene: &scene, faults: &faults }.lit();
+    let names: Vec<_> = lit.iter().map(|it| it.id()).collect();
+    let line = format!("lamps {}", if lit.is_empty() { "none".into() } else { names.join(" ") });
+
+    let text = caption.text.to_lowercase();
+    match &caption.lamps {
+        Some(lamps) if *lamps != lit => Err(format!("The stop has `{line}`.")),
+        None if LANE_WORDS.iter().any(|word| text.contains(word)) => {
+            Err(format!("Say which lamps are lit. If the sentence agrees, add `{line}`."))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Checks the `true:` line of the part that has just ended. `{previous}` is the latest figure before its own.

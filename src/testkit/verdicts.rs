@@ -1,4 +1,4 @@
-//! Checks that the fault strip classifies faults (as error, failure, detected or recovered) as a textbook would, and
+//! Checks that the ledger classifies faults (as error, failure, detected or recovered) as a textbook would, and
 //! that these verdicts agree with the responses that clients received.
 
 use faultline_kit::Run;

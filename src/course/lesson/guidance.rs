@@ -42,7 +42,7 @@ pub struct Guidance {
     /// The actions that the action bar offers while nothing is selected. They replace the bar's usual buttons.
     pub buttons: Vec<Button>,
     /// Whether a question is awaiting an answer. If so, everything that would reveal the answer must be hidden: the
-    /// headline, the fault chain and some stage elements.
+    /// headline, the lanes and some stage elements.
     pub conceals_outcome: bool,
 }
 

@@ -187,7 +187,7 @@ impl VerdictCondition {
             | VerdictCondition::FaultAtStage(..)
             | VerdictCondition::FaultCount(_) => {
                 let rows: Vec<String> =
-                    run.faults().iter().map(crate::explain::faults::strip::describe).collect();
+                    run.faults().iter().map(crate::explain::faults::stages::describe).collect();
                 if rows.is_empty() {
                     "there is no fault".into()
                 } else {

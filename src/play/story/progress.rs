@@ -6,6 +6,7 @@ use faultline_sim::stage::SuggestedAction;
 
 use super::written::Rehearsal;
 use super::{Caption, Figure, Part, Story};
+use crate::explain::faults::lanes::Lane;
 use crate::explain::walk::Moment;
 use crate::script::change_setup;
 use crate::{Recorded, Session};
@@ -167,6 +168,13 @@ impl StoryProgress {
     /// Returns the part of the current stop, or `None` before the first press.
     pub fn part(&self) -> Option<&Part> {
         self.story.parts.get(self.stop().part.checked_sub(1)?)
+    }
+
+    /// Returns the lanes that a later stop introduces.
+    pub fn hidden_lanes(&self) -> Vec<Lane> {
+        let line = self.stop().caption.as_ref().map(|it| it.line);
+        let captions = self.story().parts.iter().flat_map(|it| &it.captions);
+        captions.filter(|it| Some(it.line) > line).filter_map(|it| it.introduces).collect()
     }
 
     /// Returns whether the current stop is the last of its part.

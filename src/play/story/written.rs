@@ -6,14 +6,16 @@
 //! press: Kill the leader
 //! 800ms crash n1
 //! +100ms say The leader's heartbeats *have stopped*.
-//! spotlight n1
+//! spotlight n1 error-lane
 //! shows fault sign in n1
+//! lamps fault error
 //! ```
 
 use faultline_kit::Lab;
 use faultline_sim::{Span, Time};
 
 use super::{Part, Stop, Story};
+use crate::explain::faults::lanes::Lane;
 use crate::explain::names::placeholders::check_placeholders;
 use crate::script::{Action, Line, any_input, read_with};
 use crate::{Recorded, Session};
@@ -22,7 +24,7 @@ use crate::{Recorded, Session};
 const LEAD: Span = Span::from_ms(500);
 
 /// A `say` line, with the lines below it.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Caption {
     /// The line's number in `story.txt`.
     pub line: usize,
@@ -32,6 +34,12 @@ pub struct Caption {
     pub spotlight: Vec<String>,
     /// The `shows` and `never` lines, which the lab's tests check.
     pub evidence: Vec<&'static str>,
+    /// The lamps that must be lit, if the stop has a `lamps` line.
+    pub lamps: Option<Vec<Lane>>,
+    /// The lanes that the stop points at.
+    pub lanes: Vec<Lane>,
+    /// The lane that the earlier stops do not show.
+    pub introduces: Option<Lane>,
 }
 
 /// A line of a run, by its first word.
@@ -39,6 +47,8 @@ enum Statement {
     Key(&'static str, &'static str),
     Spotlight(&'static str),
     Evidence(&'static str),
+    Lamps(&'static str),
+    Introduces(&'static str),
     Script,
 }
 
@@ -54,6 +64,8 @@ impl Statement {
         match line.split_once(char::is_whitespace) {
             Some(("spotlight", targets)) => Statement::Spotlight(targets),
             Some(("shows" | "never", _)) => Statement::Evidence(line),
+            Some(("lamps", lanes)) => Statement::Lamps(lanes),
+            Some(("introduces", lane)) => Statement::Introduces(lane.trim()),
             _ => Statement::Script,
         }
     }
@@ -136,7 +148,26 @@ fn read_statement(
         (Statement::Spotlight(targets), _) => {
             let caption = part?.captions.last_mut().ok_or(NO_CAPTION)?;
             let targets = targets.split([' ', '\t', ',']).filter(|it| !it.is_empty());
-            caption.spotlight.extend(targets.map(String::from));
+            for target in targets {
+                match Lane::of_target(target) {
+                    Some(lane) => caption.lanes.push(lane),
+                    None => caption.spotlight.push(target.into()),
+                }
+            }
+        }
+        (Statement::Lamps(names), _) => {
+            let names = names.split([' ', '\t', ',']).filter(|it| !["", "none"].contains(it));
+            let lanes: Option<Vec<Lane>> = names.map(Lane::named).collect();
+            let mut lanes = lanes.ok_or("list `fault`, `error` and `failure`, or write `none`")?;
+            lanes.sort();
+            part?.captions.last_mut().ok_or(NO_CAPTION)?.lamps = Some(lanes);
+        }
+        (Statement::Introduces(target), _) => {
+            let lane = Lane::of_target(target)
+                .ok_or("expected `fault-lane`, `error-lane` or `failure-lane`")?;
+            let caption = part?.captions.last_mut().ok_or(NO_CAPTION)?;
+            caption.introduces = Some(lane);
+            caption.lanes.push(lane);
         }
         (Statement::Evidence(line), _) => {
             part?.captions.last_mut().ok_or(NO_CAPTION)?.evidence.push(line)
@@ -146,8 +177,7 @@ fn read_statement(
             part?.captions.push(Caption {
                 line: *number,
                 text: text.clone(),
-                spotlight: Vec::new(),
-                evidence: Vec::new(),
+                ..Caption::default()
             });
         }
         (Statement::Script, Some(Line { act: act @ Action::Input(_), .. })) => {

@@ -1,7 +1,7 @@
-//! The parts of the lab page: the fault chain, the sequence diagram, captions, logs and the timeline.
+//! The parts of the lab page: the sequence diagram, captions, logs and the timeline.
 
 use faultline_diagrams::sequence::{RowContent, Sequence, SequenceOptions};
-use faultline_diagrams::timeline::{ActionEffect, TimeScale, group_overlapping, silent_outages};
+use faultline_diagrams::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_diagrams::{Ring, caption};
 
 use faultline::labs::{ALL, raft};
@@ -84,17 +84,6 @@ fn failed_requests_appear_on_the_timeline_only_after_the_fault() {
     assert!(bars.iter().any(|bar| bar.left < 0.2 && bar.served > 0.0));
     assert!(bars.iter().any(|bar| bar.left > 0.2 && bar.failed > 0.0));
     assert!(bars.iter().all(|bar| bar.left < 0.22 || bar.served == 0.0));
-}
-
-#[test]
-fn an_outage_stays_on_the_timeline_while_the_clients_wait() {
-    let faults = "\n1s crash n4\n+0ms crash n1\n+0ms crash n2";
-    let last = |lines: &str| silent_outages(&raft_session_at(lines, 9_000).scene()).pop();
-    assert_eq!(last(""), None);
-    let (from, to) = last(faults).unwrap();
-    assert!(from < Time(3_000_000) && to == Time(9_000_000), "{from} to {to}");
-    let (_, to) = last(&format!("{faults}\n5s restart n1")).unwrap();
-    assert!((5_000_000..8_000_000).contains(&to.0), "{to}");
 }
 
 #[test]

@@ -1,6 +1,5 @@
 //! The marks that all labs share stay true under overlapping faults.
 
-use faultline_diagrams::timeline::silent_outages;
 use faultline_diagrams::{Ring, shows_suspicion, traffic};
 use faultline_picture::{MarkShape, Paint, picture};
 use faultline_play::explain::names::words::SceneExt;
@@ -88,20 +87,4 @@ fn an_old_suspicion_of_a_follower_is_not_marked() {
     let scene = session_at("workbench seed=5754; 2278ms partition n5 | n1 n2 n3 n4; 2961ms cut n2 n1; 5806ms crash n4; 6255ms heal all; 6255ms restart n4", 7_542).scene();
     let follower = scene.node(NodeId::server(2)).unwrap();
     assert!(!scene.suspected_by(follower.id).is_empty() && !shows_suspicion(&scene, follower));
-}
-
-#[test]
-fn an_outage_on_the_timeline_ends_with_the_failure() {
-    for (run, ms, end_ms) in [
-        ("pbft seed=2905; 1981ms crash n1; 3808ms restart n1; 4646ms cut n2 n3", 8_743, 5_600),
-        ("generals seed=6128; 3182ms fault n3 tell n2 retreat; 6144ms crash n2", 8_607, 6_200),
-    ] {
-        let scene = session_at(run, ms).scene();
-        let outages = silent_outages(&scene);
-        assert!(
-            outages.iter().all(|it| it.1.0 <= end_ms * 1_000),
-            "{run}: {outages:?} in {:?}",
-            scene.failures
-        );
-    }
 }

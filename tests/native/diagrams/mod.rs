@@ -1,17 +1,18 @@
 //! Tests of `faultline-diagrams` that need real labs.
 
 mod aiming;
-mod chain;
 mod consistency;
 mod cursor;
 mod density;
 mod escaping;
 mod flow_labels;
 mod lab_page;
+mod lanes;
 mod legend;
 mod link_labels;
 mod logs;
 mod marks;
+mod presses;
 mod reader;
 mod shared_rules;
 mod slides;

@@ -87,7 +87,7 @@ fn scene_after_quiet_period(outcome: &faultline_play::Outcome) -> faultline_sim:
     run.scene()
 }
 
-/// Once all clients are served again, the fault chain shows the recovery.
+/// Once all clients are served again, the ledger has the recovery.
 #[test]
 fn all_failures_are_marked_recovered_when_a_scenario_ends_healthy() {
     for lab in service_labs() {

@@ -1,12 +1,8 @@
-//! Incidents, the count and "What caused this?". Each lab's random runs check the same properties.
+//! The count and "What caused this?". Each lab's random runs check the same properties.
 
 use faultline_play::analysis::causes::Question;
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::faults::chain::incident_chain;
 use faultline_play::explain::press::Presses;
-use faultline_sim::faults::FaultStage::{
-    self, Detected, Error, Failure, Introduced, Masked, Recovered,
-};
 use faultline_testkit::effort;
 use faultline_testkit::explanation::{check_experiment, check_observations, session_after};
 use serde_json::{Value, json};
@@ -53,51 +49,6 @@ fn the_properties_hold_at_moments_with_overlapping_faults() {
     {
         check_observations(&session_after(&line.replace("; ", "\n").parse().expect(line)));
     }
-}
-
-/// Returns the reached stages in order, each with its time in words.
-fn reached(run: &str, ms: u64) -> Vec<(FaultStage, String)> {
-    let session = session_at(run, ms);
-    let faults = Fault::all(session.setup(), &session.scene(), &Presses::of(&session));
-    let steps = incident_chain(session.lab(), &session.scene(), &faults);
-    steps.into_iter().filter_map(|it| Some((it.stage, it.reached?.when))).collect()
-}
-
-fn stages(run: &str, ms: u64) -> Vec<FaultStage> {
-    reached(run, ms).into_iter().map(|(stage, _)| stage).collect()
-}
-
-#[test]
-fn a_fault_after_a_recovery_begins_a_new_incident() {
-    assert_eq!(
-        stages("raft; 1s crash n4", 4_000),
-        [Introduced, Error, Failure, Detected, Recovered]
-    );
-    assert_eq!(
-        reached("raft; 1s crash n4; 5s crash follower", 5_001),
-        [(Introduced, "at 5.000 s".into())]
-    );
-}
-
-#[test]
-fn the_last_stage_is_about_users() {
-    assert_eq!(stages("raft; 1s crash n1", 9_000).last(), Some(&Masked));
-
-    // Retries hide the errors.
-    let hidden =
-        stages("retry; 1s fault d1 pattern FSSSSSSSSSSSSSSSSSSS; 3s command d1 mend", 15_000);
-    assert!(hidden.contains(&Error) && !hidden.contains(&Failure), "{hidden:?}");
-    assert_eq!(hidden.last(), Some(&Masked));
-}
-
-#[test]
-fn trouble_after_a_recovery_does_not_move_that_recovery() {
-    let run = "bully; 1500ms crash n5; 12s restart n5";
-    assert_eq!(stages(run, 11_000).last(), Some(&Recovered));
-
-    // The restart causes an election of its own, whose times do not count from the crash.
-    let later = reached(run, 15_000);
-    assert!(later.len() > 1 && later.iter().all(|(_, when)| when.starts_with("at ")), "{later:?}");
 }
 
 #[test]

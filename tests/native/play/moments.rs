@@ -1,15 +1,10 @@
 //! The walk of a run. Each lab also has text cases for the facts that its walks must tell.
 
 use faultline::labs;
-use faultline_play::explain::faults::Fault;
-use faultline_play::explain::faults::chain::{IncidentStep, incident_chain};
 use faultline_play::explain::headline::suggested_actions;
-use faultline_play::explain::press::Presses;
 use faultline_play::explain::walk::{Moment, Moments, Source, walk};
 use faultline_play::script::read_with;
-use faultline_play::story::Story;
 use faultline_play::{Script, Session};
-use faultline_sim::faults::FaultStage;
 use faultline_sim::{Input, Span, Time};
 use faultline_testkit::cases::describe_moment;
 use faultline_testkit::effort;
@@ -30,11 +25,6 @@ fn walk_of(script: &Script, end: Time) -> Vec<Moment> {
 
 fn listed(moments: &[Moment]) -> String {
     moments.iter().map(describe_moment).collect::<Vec<_>>().join("\n")
-}
-
-pub fn chain_of(session: &Session, presses: &Presses) -> [IncidentStep; 5] {
-    let scene = session.run().outline();
-    incident_chain(session.lab(), &scene, &Fault::all(session.setup(), &scene, presses))
 }
 
 /// Returns scripts with `count` random faults and their repairs, each with its end. Different faults may overlap.
@@ -161,32 +151,22 @@ fn a_fault_and_its_repair_take_few_steps_in_both_directions() {
 }
 
 #[test]
-fn a_reached_stage_keeps_its_time_until_a_new_incident_begins() {
-    for (script, end) in random_runs(2) {
+fn users_are_served_again_when_a_failure_ends_and_the_count_agrees() {
+    let usual = ("lab raft seed=1\n1s crash leader".parse().unwrap(), Time(5_000_000));
+    let mut told = 0;
+    for (script, end) in random_runs(2).chain([usual]) {
         let mut session = Session::play_script(&script).unwrap();
-        session.play_through(end);
-        let presses = Presses::of(&session);
-        session.play_through(Time::ZERO);
-
-        let mut earlier = chain_of(&session, &presses);
-        let mut incident = None;
-        while session.clock() < end {
-            session.play_through(session.clock() + Span::from_ms(50));
-            let chain = chain_of(&session, &presses);
-            let previous = std::mem::replace(
-                &mut incident,
-                session.run().outline().incident().map(|it| it.start),
-            );
-
-            // A detection takes the place of a false alarm.
-            let kept = earlier
-                .iter()
-                .filter(|it| it.reached.is_some() && it.stage != FaultStage::FalseAlarm);
-            let context = format!("{script}\nat {}: {earlier:#?}\n{chain:#?}", session.clock());
-            assert!(previous != incident || kept.clone().all(|it| chain.contains(it)), "{context}");
-            earlier = chain;
+        for moment in walk(&session, end) {
+            if moment.headline.sentence.text.contains("served again") {
+                session.play_through(moment.time);
+                let count = session.run().user_count();
+                assert_eq!((count.failed, count.waiting, count.silence), (0, 0, None), "{script}");
+                assert_eq!(session.failures().last().map(|it| it.1), Some(moment.time), "{script}");
+                told += 1;
+            }
         }
     }
+    assert!(told > 5, "{told}");
 }
 
 #[test]
@@ -205,40 +185,6 @@ fn the_first_suggested_action_repairs_a_fault() {
         assert!(!repair.inputs.iter().any(Input::is_fault), "{script}");
         assert!(run.outline().faults_from(Input::is_fault).all(|it| !it.present), "{script}");
     }
-}
-
-#[test]
-fn an_untouched_core_lab_has_no_incident() {
-    for (lab, seed) in CORE_LABS.into_iter().flat_map(|lab| [(lab, 1), (lab, 2)]) {
-        let mut session = Story::opening(labs::find(lab).unwrap(), seed).unwrap();
-        session.play_through(Time(60_000_000));
-
-        let chain = chain_of(&session, &Presses::default());
-        assert!(chain.iter().all(|it| it.reached.is_none()), "{lab} {seed}: {chain:#?}");
-    }
-}
-
-#[test]
-fn the_chain_names_a_dormant_fault_and_not_the_change_that_activates_it() {
-    let mut session = open("lab progression; 6s fault s1 memory-leak; 13s set rate 40");
-    session.play_through(Time(20_000_000));
-
-    let [fault, error, ..] = chain_of(&session, &Presses::of(&session));
-    assert_eq!((fault.time(), error.reached.is_some()), (Some(Time(6_000_000)), true));
-}
-
-#[test]
-fn the_chain_keeps_its_order_when_a_fault_is_detected_before_its_failure() {
-    let mut session =
-        open("lab breaker threads=5 work_ms=80 work=constant slow_ms=500; 1s fault s1 slow 5s");
-    session.play_through(Time(5_000_000));
-
-    let [fault, error, failure, detection, _] = chain_of(&session, &Presses::of(&session));
-    assert_eq!(
-        [fault.title(), error.title(), failure.title(), detection.title()],
-        ["Fault", "Error", "Failure", "Detected"]
-    );
-    assert!(detection.time().unwrap() < failure.time().unwrap());
 }
 
 #[test]

@@ -4,7 +4,7 @@ use faultline::labs::ALL;
 use faultline_kit::Lab;
 use faultline_play::explain::actions::tell_inputs;
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::faults::chain::incident_chain;
+use faultline_play::explain::faults::lanes::Lanes;
 use faultline_play::explain::headline::{CheckedHeadline, CountText, Emphasis, suggested_actions};
 use faultline_play::explain::names::words::summary_with_count;
 use faultline_play::explain::press::Presses;
@@ -169,8 +169,13 @@ fn without_requests_nobody_is_served_or_counted() {
             assert_eq!(CountText::new(&run.user_count(), &scene.service), None, "{lines}");
 
             let faults = Fault::all(session.setup(), &scene, &Presses::of(&session));
-            let chain = incident_chain(lab, &scene, &faults);
-            texts.extend(chain.into_iter().filter_map(|it| Some(it.reached?.text)));
+            let lanes = Lanes { lab, scene: &scene, faults: &faults };
+            texts.extend(
+                lanes
+                    .entries()
+                    .iter()
+                    .flat_map(|it| [lanes.description(it), lanes.labels(it).concat()]),
+            );
             let headlines = CheckedHeadline::candidates(lab, run, &scene);
             texts.extend(headlines.into_iter().map(|it| it.sentence.text));
             texts.push(summary_with_count(&scene, &run.user_count()));

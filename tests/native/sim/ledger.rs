@@ -3,8 +3,7 @@
 
 use faultline::labs::ALL;
 use faultline_kit::{Run, Setup};
-use faultline_play::explain::faults::strip::{CellState, strip_row};
-use faultline_play::{Limits, Outcome, Script, Session, run_script, watch_script};
+use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage, SETUP};
 use faultline_sim::{Condition, Look, NodeId, Scene, Step, Time};
 
@@ -26,12 +25,6 @@ fn faults_and_false_alarms(text: &str) -> (Vec<FaultRecord>, Vec<NodeId>) {
     (scene.faults, scene.false_alarms.into_iter().map(|alarm| alarm.of).collect())
 }
 
-fn is_shown_as_detected(fault: &FaultRecord) -> bool {
-    let row = strip_row(Some(fault));
-    let detected = row.cells.iter().find(|cell| cell.stage == FaultStage::Detected);
-    detected.is_some_and(|cell| cell.state != CellState::Ahead)
-}
-
 /// Heartbeats are lost, so n2 to n4 are occasionally suspected long after the crash of n1 was detected.
 #[test]
 fn false_alarm_is_not_attributed_to_an_unrelated_crash() {
@@ -42,7 +35,7 @@ fn false_alarm_is_not_attributed_to_an_unrelated_crash() {
         );
         let (faults, alarms) = faults_and_false_alarms(&text);
         let crash = faults.iter().find(|fault| fault.what == "crash n1").unwrap();
-        assert!(crash.present && is_shown_as_detected(crash), "{text}{:?}", crash.history);
+        assert!(crash.present && crash.has(FaultStage::Detected), "{text}{:?}", crash.history);
         let errors = crash.history.iter().filter(|it| it.stage == FaultStage::Error).count();
         assert_eq!(errors, 1, "{text}{:?}", crash.history);
         later += alarms.iter().filter(|&&of| of != NodeId::server(1)).count();
@@ -59,7 +52,7 @@ fn false_alarm_is_attributed_to_the_causing_fault() {
     assert!(alarms.contains(&NodeId::server(2)));
 
     let [crash, loss] = &faults[..] else { panic!("two faults, not {faults:?}") };
-    assert!(is_shown_as_detected(crash), "{:?}", crash.history);
+    assert!(crash.has(FaultStage::Detected), "{:?}", crash.history);
     assert!(
         crash.reached(FaultStage::Recovered).is_none(),
         "n1 is still down: {:?}",
@@ -77,8 +70,8 @@ fn repeated_crashes_are_each_detected_through_failed_requests() {
                 when all-in-rotation: crash s1\nwhen out s1: expect not all-judged-right\n+1ms stop\n";
     let (faults, alarms) = faults_and_false_alarms(text);
     let [first, second] = &faults[..] else { panic!("two faults, not {faults:?}") };
-    assert!(is_shown_as_detected(first), "{:?}", first.history);
-    assert!(is_shown_as_detected(second), "{:?}", second.history);
+    assert!(first.has(FaultStage::Detected), "{:?}", first.history);
+    assert!(second.has(FaultStage::Detected), "{:?}", second.history);
     assert!(alarms.is_empty(), "{alarms:?}");
 }
 
@@ -101,7 +94,7 @@ fn self_healed_fault_ends_and_later_faults_are_tracked_separately() {
     let (faults, alarms) = faults_and_false_alarms(text);
     let [zombie, cut] = &faults[..] else { panic!("two faults, not {faults:?}") };
     assert!(!zombie.present, "{:?}", zombie.history);
-    assert!(is_shown_as_detected(cut), "{:?}", cut.history);
+    assert!(cut.has(FaultStage::Detected), "{:?}", cut.history);
     assert!(alarms.is_empty(), "{alarms:?}");
 }
 
@@ -116,7 +109,7 @@ fn crash_fault_persists_until_the_supervised_process_restarts() {
     let soon = crash("when sent EXITED w1 *: expect not all-ready");
     assert!(soon.present, "{:?}", soon.history);
     let later = crash("+3s expect all-ready");
-    assert!(!later.present && is_shown_as_detected(&later), "{:?}", later.history);
+    assert!(!later.present && later.has(FaultStage::Detected), "{:?}", later.history);
 }
 
 /// The supervisor has given up and stopped all processes, so no process has to be restarted. The crash fault therefore
@@ -143,7 +136,7 @@ fn corrupt_bully_member_list_persists_until_the_node_crashes() {
     }
 }
 
-// ---- the fault chain is accurate ----
+// ---- the stages are accurate ----
 
 /// A script that isolates the leader n1, so that the other servers elect a new one.
 const ISOLATED_LEADER_SCRIPT: &str =
@@ -208,46 +201,9 @@ fn servers_detect_crashed_paused_and_slow_leaders() {
     }
 }
 
-#[test]
-fn fault_chain_times_are_relative_to_the_fault() {
-    let scene = final_scene("lab raft seed=1\n1ms fire n1 election\n1s crash n1\n+20s stop\n");
-    let row = strip_row(scene.faults.last());
-    for cell in row.cells.iter().filter(|cell| cell.stage != FaultStage::Introduced) {
-        let Some(reached) = &cell.reached else { continue };
-        assert_eq!(cell.gap, Some(reached.time.since(Time(1_000_000))), "{:?}", cell.stage);
-    }
-}
-
-/// Clicking a stage of the fault chain seeks to a step at which that stage is highlighted.
-#[test]
-fn seeking_to_a_fault_stage_shows_that_stage_as_reached() {
-    for text in [
-        ISOLATED_LEADER_SCRIPT,
-        "lab raft seed=1\n1ms fire n1 election\n1s crash n1\n+20s restart n1\n+1s stop\n",
-        "lab shed seed=1 policy=none\n1s set rate 400\n+10s set rate 50\n+20s stop\n",
-        "lab phi seed=1\n3s crash n1\n+5s restart n1\n+5s stop\n",
-    ] {
-        let script: Script = text.parse().expect("the script is valid");
-        let mut session = Session::play_script(&script).expect("the setup is valid");
-        for fault in session.scene().faults {
-            for cell in strip_row(Some(&fault)).cells {
-                let Some(step) = cell.shown_at else { continue };
-                session.seek_step(step + 1);
-                let faults = session.scene().faults;
-                let then = faults.iter().find(|then| then.id == fault.id);
-                let lit = strip_row(then)
-                    .cells
-                    .iter()
-                    .any(|it| it.stage == cell.stage && it.state != CellState::Ahead);
-                assert!(lit, "{text}{}: {:?} at step {step}", fault.what, cell.stage);
-            }
-        }
-    }
-}
-
 /// A violated invariant is an error, whatever its cause.
 #[test]
-fn every_invariant_violation_appears_in_the_fault_chain() {
+fn every_invariant_violation_appears_in_the_ledger() {
     for lab in ALL {
         for variant in &lab.variants[1..] {
             for witness in variant.witnesses {
@@ -311,7 +267,7 @@ fn a_node_without_a_replacement_recovers_only_by_restarting() {
     for lab in ["phi", "detectors", "swim"] {
         let text = format!("lab {lab} seed=1\n10s crash n1\n+20s stop\n");
         let crash = &final_scene(&text).faults[0];
-        assert!(is_shown_as_detected(crash), "{lab}: {:?}", crash.history);
+        assert!(crash.has(FaultStage::Detected), "{lab}: {:?}", crash.history);
         assert!(crash.reached(FaultStage::Recovered).is_none(), "{lab}: {:?}", crash.history);
         let text = text.replace("+20s stop", "+20s restart down\n+20s stop");
         let crash = &final_scene(&text).faults[0];

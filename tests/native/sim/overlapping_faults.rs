@@ -15,8 +15,7 @@ pub fn session_at(run: &str, ms: u64) -> Session {
 #[test]
 fn the_timeline_shows_a_failure_for_as_long_as_one_client_is_not_served() {
     let scene = session_at("commit seed=1; 1s cut s2 o1", 7_000).scene();
-    let outages = faultline_diagrams::timeline::silent_outages(&scene);
-    assert!(scene.service.failed && outages.last().is_some_and(|it| it.1 == scene.time));
+    assert!(scene.observations.failures.ongoing().is_some());
 }
 
 #[test]
@@ -69,7 +68,7 @@ fn the_timeline_shades_an_outage_that_a_late_answer_has_ended() {
         7_512,
     )
     .scene();
-    let outages = faultline_diagrams::timeline::silent_outages(&scene);
+    let outages = scene.failures;
     assert_eq!(outages.last().map(|it| it.1.0 / 1_000), Some(7_242));
 }
 
@@ -105,14 +104,8 @@ fn one_clients_answer_does_not_end_the_outage_of_another() {
         9_696,
     )
     .scene();
-    let outages = faultline_diagrams::timeline::silent_outages(&scene);
+    let outages = scene.failures;
     assert!(outages.iter().any(|it| (it.0.0..it.1.0).contains(&8_500_000)), "{outages:?}");
-}
-
-#[test]
-fn good_answers_end_the_outage_of_a_single_client() {
-    let outages = faultline_diagrams::timeline::silent_outages(&session_at("ecc seed=8773; 2792ms fault s1 flip 1 1; 2792ms fault s1 flip 1 3; 2792ms fault s1 flip 1 5; 2792ms command c1 read 1; 3485ms crash s1; 5745ms restart s1", 8_640).scene());
-    assert!(!outages.iter().any(|it| (it.0.0..it.1.0).contains(&7_500_000)), "{outages:?}");
 }
 
 #[test]

@@ -106,6 +106,5 @@ fn system_is_not_reported_healthy_while_many_clients_wait() {
         &outcome.scene(),
     );
     assert_eq!(outcome.problems, []);
-    assert!(faultline_play::explain::faults::strip::concern(&outcome.scene()).is_some());
     assert!(headline.priority > faultline_sim::stage::Priority::Calm, "{}", headline.sentence.text);
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use faultline::labs::ALL;
 use faultline_kit::{Lab, Run, Setup};
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::faults::chain::incident_chain;
+use faultline_play::explain::faults::lanes::Lanes;
 use faultline_play::explain::headline::{CheckedHeadline, CountText, suggested_actions};
 use faultline_play::explain::press::Presses;
 use faultline_play::share::export::{Exporter, Format};
@@ -108,10 +108,11 @@ impl Observations {
             self.texts.extend([headline.sentence.text, headline.more]);
         }
 
-        for step in incident_chain(lab, &scene, &faults) {
-            self.facts.push(format!("{:?} at {:?}", step.stage, step.time()));
-            self.texts.insert(step.title().into());
-            self.texts.extend(step.reached.into_iter().flat_map(|it| [it.text, it.when]));
+        let lanes = Lanes { lab, scene: &scene, faults: &faults };
+        for entry in lanes.entries() {
+            self.facts.push(format!("{} {:?}", entry.subject.id(), (entry.start, entry.end)));
+            self.texts.extend([lanes.description(&entry), lanes.period(&entry)]);
+            self.texts.extend(lanes.labels(&entry));
         }
 
         let count = run.user_count();
@@ -125,7 +126,7 @@ impl Observations {
 }
 
 #[test]
-fn runs_headlines_and_chains_are_the_same_in_every_language() {
+fn runs_headlines_and_lanes_are_the_same_in_every_language() {
     let mut findings = Vec::new();
     for lab in ALL {
         let english = Observations::of(lab).facts;
@@ -142,7 +143,7 @@ fn runs_headlines_and_chains_are_the_same_in_every_language() {
 }
 
 #[test]
-fn headlines_chains_counts_actions_and_announcements_are_translated() {
+fn headlines_lanes_counts_actions_and_announcements_are_translated() {
     let mut findings = Vec::new();
     for lab in ALL {
         let Observations { texts, mut data, .. } =

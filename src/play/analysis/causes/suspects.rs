@@ -1,7 +1,7 @@
 //! Chooses the faults that an experiment varies: those since the system was last well when a fault was injected, and
 //! those that were still present then.
 
-use faultline_sim::faults::incident::Instant;
+use crate::explain::faults::Instant;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Scene, Time};
 

@@ -1,14 +1,13 @@
 //! The faults of a run as a learner counts them: one for each press.
 
-pub mod chain;
 mod description;
-pub mod strip;
+pub mod lanes;
+pub mod stages;
 
 use std::collections::BTreeMap;
 
 use faultline_kit::{Lab, Setup};
 use faultline_sim::faults::FaultRecord;
-use faultline_sim::faults::incident::Instant;
 use faultline_sim::{FaultId, Input, Scene, StepIndex, Time, tr};
 
 use crate::explain::actions::tell_inputs;
@@ -17,6 +16,9 @@ use crate::explain::narrate::capitalized_unless_name;
 use crate::explain::press::Presses;
 
 use description::describe;
+
+/// A time, and the step that orders the events at that time.
+pub(crate) type Instant = (Time, StepIndex);
 
 /// A press that has a ledger record or moves a setting away from the setup, or a record that no press has caused.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +32,8 @@ pub struct Fault {
     /// When the last of its parts ended.
     pub ended: Option<Time>,
     pub(crate) records: Vec<FaultId>,
+    /// Whether the press keeps a setting at or beyond a value that the ledger has blamed.
+    aggravates: bool,
     source: Source,
 }
 
@@ -46,13 +50,15 @@ impl Fault {
     pub fn all(setup: &Setup, scene: &Scene, presses: &Presses) -> Vec<Fault> {
         let records: BTreeMap<_, _> =
             scene.faults_from(|_| true).map(|it| (it.introduced().step, it)).collect();
-        let changes = setting_changes(setup, scene, presses);
+        let changes = setting_changes(setup, scene, presses, |step| records.contains_key(&step));
         let mut faults = Vec::new();
         for press in presses.all() {
             let steps = press.inputs[0].step..press.inputs[press.inputs.len() - 1].step + 1;
             let parts = press.inputs.iter().filter_map(|it| {
-                let end =
-                    records.get(&it.step).map(|record| &record.ended).or(changes.get(&it.step))?;
+                let end = records
+                    .get(&it.step)
+                    .map(|record| &record.ended)
+                    .or(changes.get(&it.step).map(|change| &change.ended))?;
                 Some((it.input.clone(), *end))
             });
 
@@ -63,6 +69,7 @@ impl Fault {
                     time: press.inputs[0].time,
                     ended: ends.into_iter().try_fold(Time::ZERO, |last, end| Some(last.max(end?))),
                     records: records.range(steps.clone()).map(|(_, it)| it.id).collect(),
+                    aggravates: changes.range(steps.clone()).any(|(_, it)| it.aggravates),
                     source: Source::Press(inputs),
                     steps,
                 });
@@ -89,6 +96,7 @@ impl Fault {
             steps: start.step..start.step,
             ended: record.ended,
             records: vec![record.id],
+            aggravates: false,
             source: Source::Setup(record.what.clone()),
         }
     }
@@ -100,6 +108,11 @@ impl Fault {
     /// Returns whether the press only changes settings, and so may be a remedy.
     pub fn is_change(&self) -> bool {
         matches!(&self.source, Source::Press(inputs) if inputs.iter().all(|it| matches!(it, Input::Set(..))))
+    }
+
+    /// Returns whether the press changes a setting that the ledger has not blamed for anything.
+    pub fn is_harmless_change(&self) -> bool {
+        self.records.is_empty() && !self.aggravates
     }
 
     /// Says what happened: "n4 crashed".
@@ -127,27 +140,47 @@ impl Fault {
     }
 }
 
-/// Maps each step that moves a setting away from the setup to the time at which the setting changes again.
+/// A setting's value other than the setup's.
+struct Change {
+    /// When the setting changed again.
+    ended: Option<Time>,
+    aggravates: bool,
+}
+
+/// Returns the change of each step that moves a setting away from the setup.
 fn setting_changes(
     setup: &Setup,
     scene: &Scene,
     presses: &Presses,
-) -> BTreeMap<StepIndex, Option<Time>> {
-    let mut changes = BTreeMap::new();
-    let mut latest = BTreeMap::new();
+    is_blamed: impl Fn(StepIndex) -> bool,
+) -> BTreeMap<StepIndex, Change> {
+    let mut changes: BTreeMap<StepIndex, Change> = BTreeMap::new();
+    // For each setting: the step and the value of its latest change, and the blamed value that it has not left since.
+    let mut latest: BTreeMap<&String, (StepIndex, u64, Option<u64>)> = BTreeMap::new();
     let inputs = presses.all().iter().flat_map(|press| &press.inputs);
     for recorded in inputs.take_while(|it| it.step < scene.next_step) {
         let Input::Set(name, value) = &recorded.input else { continue };
-        if latest.get(name).is_some_and(|(_, current)| current == value) {
+        if latest.get(name).is_some_and(|(_, current, _)| current == value) {
             continue;
         }
 
-        if let Some((step, _)) = latest.remove(name) {
-            changes.insert(step, Some(recorded.time));
+        let previous = latest.remove(name);
+        if let Some(change) = previous.and_then(|(step, ..)| changes.get_mut(&step)) {
+            change.ended = Some(recorded.time);
         }
-        if *value != setup.param(name) {
-            changes.insert(recorded.step, None);
-            latest.insert(name, (recorded.step, *value));
+
+        let original = setup.param(name);
+        if *value != original {
+            let is_number =
+                setup.lab().params.iter().any(|it| it.name == name && it.choices.is_empty());
+            let is_beyond = |blamed: &u64| {
+                is_number && (original.min(*value)..=original.max(*value)).contains(blamed)
+            };
+            let inherited = previous.and_then(|(.., blamed)| blamed).filter(is_beyond);
+
+            changes.insert(recorded.step, Change { ended: None, aggravates: inherited.is_some() });
+            let blamed = inherited.or(is_blamed(recorded.step).then_some(*value));
+            latest.insert(name, (recorded.step, *value, blamed));
         }
     }
     changes

@@ -35,7 +35,7 @@ impl CountText {
 
         let states = [
             (served, UserState::Served, tr!("{served} served")),
-            (late, UserState::Late, tr!("{late} late")),
+            (late, UserState::Late, tr!("{late} served late")),
             (waiting, UserState::Waiting, tr!("{waiting} waiting")),
             (failed, UserState::Failed, failures),
             (idle, UserState::Idle, tr!("{idle} idle")),

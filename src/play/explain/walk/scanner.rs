@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_sim::faults::FaultStage;
+use faultline_sim::faults::FaultRecord;
 use faultline_sim::stage::Priority;
 use faultline_sim::{Input, Scene, StepIndex, Time};
 
@@ -243,7 +243,6 @@ impl Scanner {
 
     /// Tells the first harm and the first recovery since the last action. Only those before `limit` count, if it is set.
     fn check_users(&mut self, scene: &Scene, limit: Option<Time>) {
-        let Some(incident) = scene.incident() else { return };
         let lab = self.copy.lab();
         let start = self.since_action.time;
         let told_until = self.found.last().map(|it| it.time);
@@ -251,30 +250,32 @@ impl Scanner {
             start <= time && told_until < Some(time) && limit.is_none_or(|limit| time < limit)
         };
 
-        let is_recovering =
-            incident.failure.is_some() && incident.ending.is_none() && !scene.service.failed;
-        let last_failure = self.copy.run().failures().last();
-        self.recovering_since = last_failure.map(|(_, end)| *end).filter(|_| is_recovering);
-
-        if let Some((milestone, harm)) = &incident.failure
-            && is_due(milestone.time)
+        let failures = &scene.observations.failures;
+        if let Some(first) = failures.iter().find(|it| is_due(it.start))
             && self.since_action.ids.insert("harmed")
         {
             self.add(News::new(
-                milestone.time,
+                first.start,
                 Source::Users,
-                sentences::harm_sentence(lab, scene, harm),
+                sentences::harm_sentence(lab, scene, first.detail),
             ));
         }
-        if let Some(ending) = incident.ending.filter(|it| it.stage == FaultStage::Recovered)
-            && is_due(ending.time)
+
+        // A pause in a failure is no recovery, so the ledger must confirm it.
+        let latest = failures.iter().next_back().and_then(|it| Some((it.start, it.end?)));
+        let is_confirmed = !scene.faults.iter().any(FaultRecord::has_open_failure);
+        self.recovering_since = latest.map(|(_, end)| end).filter(|_| !is_confirmed);
+
+        if let Some((begin, end)) = latest.filter(|_| is_confirmed)
+            && is_due(end)
             // Prevents "The system fails. The system works again." in one moment.
             // Case: detectors `a-failure-without-duration-has-no-recovery`.
-            && incident.failure.as_ref().is_some_and(|(it, _)| it.time < ending.time)
-            && ending.confirmed.0 < ending.time + CHANGE_MAX
+            && begin < end
+            && scene.time <= end + CHANGE_MAX
             && self.since_action.ids.insert("served_again")
+            && self.copy.run_at_time(end).user_count().waiting == 0
         {
-            self.add(News::new(ending.time, Source::Users, sentences::served_again(lab, scene)));
+            self.add(News::new(end, Source::Users, sentences::served_again(lab, scene)));
         }
     }
 

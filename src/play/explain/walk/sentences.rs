@@ -1,7 +1,7 @@
 //! The sentences of the moments that no rule and no claim words.
 
 use faultline_kit::Lab;
-use faultline_sim::faults::incident::Harm;
+use faultline_sim::faults::Harm;
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::Priority;
@@ -39,7 +39,7 @@ pub(super) fn trace(session: &Session, step: &Step) -> CheckedHeadline {
     CheckedHeadline::notice(id, &text).about(step.node)
 }
 
-/// Describes the first harm of an incident.
+/// Describes the first harm of a failure.
 pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHeadline {
     if let Some(clause) = unmet_need(&harm.service, harm.outcome == Some(Outcome::Wrong)) {
         return CheckedHeadline::stating(HARMED, Priority::Failing, clause);

@@ -71,7 +71,7 @@ macro_rules! words {
 words! {
     /// A layout preset.
     Ui {
-        /// The stage, diagram, fault strip and playback controls, with the other panels in a drawer.
+        /// The stage, diagram, lanes and playback controls, with the other panels in a drawer.
         Std = "std",
         /// Everything, as on the standalone page.
         Full = "full",
@@ -89,7 +89,7 @@ words! {
         Stage = "stage",
         /// The space–time diagram.
         Space = "space",
-        /// The fault strip.
+        /// The timeline's lanes and their lamps.
         Strip = "strip",
         /// The protocol's rules.
         Rules = "rules",

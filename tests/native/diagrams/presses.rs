@@ -1,9 +1,9 @@
-//! The fault chain: one press is one fault, its steps are in order, and nodes have their names.
+//! One press is one fault, and the lanes call its nodes by their names.
 
 use faultline::labs::{ALL, heartbeat};
 use faultline_kit::{Lab, Setup};
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::faults::chain::{IncidentStep, incident_chain};
+use faultline_play::explain::faults::lanes::Lanes;
 use faultline_play::explain::press::Presses;
 use faultline_play::{Script, Session};
 use faultline_sim::faults::FaultStage;
@@ -18,10 +18,6 @@ fn session_at(script: &str, ms: u64) -> Session {
 
 fn faults(session: &Session) -> Vec<Fault> {
     Fault::all(session.setup(), &session.scene(), &Presses::of(session))
-}
-
-fn last_chain(session: &Session) -> [IncidentStep; 5] {
-    incident_chain(session.lab(), &session.scene(), &faults(session))
 }
 
 /// Returns a session for each action that a lab suggests after one second, just after the action's button was pressed.
@@ -92,28 +88,21 @@ fn separate_actions_at_one_instant_stay_separate_faults() {
 }
 
 #[test]
-fn the_chain_of_every_button_is_in_order_and_names_its_nodes() {
+fn the_lanes_of_every_button_name_their_nodes() {
     for (action, mut session) in ALL.iter().flat_map(|lab| pressed(lab)) {
         for ms in [50, 450, 1_500] {
             session.play_for(Span::from_ms(ms), 1_500);
-            let steps = last_chain(&session);
             let lab = session.lab();
+            let scene = session.scene();
+            let lanes = Lanes { lab, scene: &scene, faults: &faults(&session) };
 
-            let context = format!("{}, {}: {steps:?}", lab.id, action.label);
-            assert!(steps[..3].iter().filter_map(IncidentStep::time).is_sorted(), "{context}");
-            for reached in steps.iter().flat_map(|it| &it.reached) {
-                let text = format!(" {}", reached.text);
+            let context = format!("{}, {}", lab.id, action.label);
+            for entry in lanes.entries() {
+                let text = format!(" {}", lanes.description(&entry));
                 assert_eq!(lab.with_node_names(&text), text, "an id remains: {context}");
             }
         }
     }
-}
-
-#[test]
-fn a_recovery_follows_the_detection_that_led_to_it() {
-    let script = "lab prevention seed=1\n1s fault r1 bug\n+0ms command r1 release";
-    let last = &last_chain(&session_at(script, 16_000))[4];
-    assert_eq!((last.stage, last.reached.is_some()), (FaultStage::Recovered, true));
 }
 
 #[test]

@@ -1,0 +1,220 @@
+//! Places the bars and marks of the timeline's lanes. Lengths are in pixels at the default text size.
+
+use faultline_picture::text_metrics;
+use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
+use faultline_sim::{Time, trn};
+
+use crate::timeline::TimeScale;
+
+/// Maximum number of rows in the lane of faults.
+const FAULT_ROWS_MAX: usize = 3;
+/// The room for a fault's number, and the width of a mark.
+pub const BADGE_WIDTH: f64 = 24.0;
+/// Two bars merge if the gap between them and one of them are both narrower than this.
+const DISTINCT_WIDTH: f64 = 6.0;
+const BAR_WIDTH_MIN: f64 = 3.0;
+const LABEL_SIZE: f64 = 12.0;
+/// The numbers of characters to which a label is cut if it does not fit.
+const SHORTENED_LENGTHS: [usize; 3] = [32, 20, 11];
+const LABEL_PADDING: f64 = 12.0;
+
+/// A bar or a mark on a lane, which may stand for several entries that are too close to tell apart.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Bar<'a> {
+    /// The entries, in the order of time.
+    pub entries: Vec<Entry<'a>>,
+    /// The left end of a bar, or the centre of a mark.
+    pub left: f64,
+    /// The right end of a bar.
+    pub right: f64,
+    /// Where the last entry begins.
+    last_left: f64,
+    /// The row within the lane of faults.
+    pub row: usize,
+    /// The words, if any fit.
+    pub label: Option<Label>,
+}
+
+/// The words of a bar, inside it or after it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    /// The words.
+    pub text: String,
+    /// The left end.
+    pub left: f64,
+    /// The right end.
+    pub right: f64,
+}
+
+impl<'a> Bar<'a> {
+    /// Returns the entry that stands for all: the ongoing or else the longest one, with the period of the whole bar.
+    pub fn summary(&self) -> Entry<'a> {
+        let length = |it: &&Entry<'a>| it.end.map_or(u64::MAX, |end| end.since(it.start).us());
+        let chief = self.entries.iter().rev().max_by_key(length).expect("a bar has an entry");
+        let end = self.entries.iter().try_fold(Time::ZERO, |last, it| Some(last.max(it.end?)));
+        Entry { subject: chief.subject, end, ..self.entries[0] }
+    }
+
+    /// Returns what the first entry stands for.
+    pub fn subject(&self) -> Subject<'a> {
+        self.entries[0].subject
+    }
+
+    /// Returns the right end of the bar with its number and its label.
+    pub fn reach(&self) -> f64 {
+        let label = self.label.as_ref().map_or(0.0, |it| it.right);
+        self.right.max(self.last_left + self.badge_width()).max(label)
+    }
+
+    fn badge_width(&self) -> f64 {
+        if self.subject().lane() == Lane::Fault { BADGE_WIDTH } else { 0.0 }
+    }
+
+    fn absorb(&mut self, other: Bar<'a>) {
+        self.right = self.right.max(other.right);
+        self.last_left = other.left;
+        self.entries.extend(other.entries);
+    }
+
+    fn is_too_close_to(&self, next: &Bar<'_>) -> bool {
+        if self.subject().mark().is_some() {
+            return next.left - self.left < BADGE_WIDTH;
+        }
+        let narrower = (self.right - self.left).min(next.right - next.left);
+        let gap = next.left - self.right;
+        gap < 0.0 || gap < DISTINCT_WIDTH && narrower < DISTINCT_WIDTH
+    }
+}
+
+/// Returns the bars and marks on a scale that is `width` wide, in the order of time.
+pub fn place<'a>(lanes: &Lanes<'a>, scale: TimeScale, width: f64) -> Vec<Bar<'a>> {
+    let x = |time: Time| scale.fraction_at(time).clamp(0.0, 1.0) * width;
+    let mut bars: Vec<Bar<'a>> = Vec::new();
+    for entry in lanes.entries() {
+        let end = entry.end.unwrap_or(lanes.scene.time);
+        if end < scale.from || entry.start > scale.to {
+            continue;
+        }
+
+        let left = x(entry.start);
+        let right = x(end).max(left + BAR_WIDTH_MIN);
+        add(
+            &mut bars,
+            Bar { entries: vec![entry], left, right, last_left: left, row: 0, label: None },
+        );
+    }
+
+    // A tick must not lie on a failure, so only the end of a bar that has room after it gets one.
+    let failures: Vec<_> = bars
+        .iter()
+        .filter(|it| matches!(it.subject(), Subject::Failure(_)))
+        .map(|it| (it.left, it.right))
+        .collect();
+    bars.retain(|bar| {
+        let is_covered = |&(left, right): &(f64, f64)| {
+            left < bar.left + BADGE_WIDTH && bar.left + BAR_WIDTH_MIN < right
+        };
+        bar.subject() != Subject::Recovery || !failures.iter().any(is_covered)
+    });
+
+    for index in 0..bars.len() {
+        bars[index].label = fitting_label(lanes, &bars[index], &bars, width);
+    }
+    bars
+}
+
+/// Returns the number of rows into which the lane of faults is divided.
+pub fn fault_rows(bars: &[Bar<'_>]) -> usize {
+    bars.iter().map(|it| it.row + 1).fold(FAULT_ROWS_MAX - 1, usize::max)
+}
+
+/// Adds a bar that begins no earlier than the others, or merges it into one of them.
+fn add<'a>(bars: &mut Vec<Bar<'a>>, mut bar: Bar<'a>) {
+    let id = bar.subject().id();
+    let last_in = |row| bars.iter().rposition(|it| it.subject().id() == id && it.row == row);
+
+    let neighbour = match bar.subject() {
+        Subject::Fault(_) => {
+            let is_free = |row: &usize| last_in(*row).is_none_or(|it| bars[it].reach() <= bar.left);
+            let free_row = (0..FAULT_ROWS_MAX).find(is_free);
+            bar.row = free_row.unwrap_or(FAULT_ROWS_MAX - 1);
+            last_in(bar.row).filter(|_| free_row.is_none())
+        }
+        // Of several ticks, the last one ends the failure.
+        Subject::Recovery => {
+            if let Some(index) = last_in(0).filter(|it| bars[*it].is_too_close_to(&bar)) {
+                bars.remove(index);
+            }
+            None
+        }
+        _ => last_in(0).filter(|it| bars[*it].is_too_close_to(&bar)),
+    };
+
+    match neighbour {
+        Some(index) => bars[index].absorb(bar),
+        None => bars.push(bar),
+    }
+}
+
+/// Returns the longest label that fits into the bar, between the marks on it, or else after the bar.
+fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], width: f64) -> Option<Label> {
+    let summary = bar.summary();
+    let lane = summary.subject.lane();
+    let has_room_after = lane == Lane::Fault || summary.end.is_none();
+    if summary.subject.mark().is_some() || !has_room_after && bar.right - bar.left < BADGE_WIDTH {
+        return None;
+    }
+
+    // Damage lies beneath the failures, and covers nothing.
+    let is_obstacle = |it: &&Bar<'_>| {
+        it.subject().lane() == lane
+            && it.row == bar.row
+            && !matches!(it.subject(), Subject::Damage(_))
+            && !std::ptr::eq(*it, bar)
+    };
+    let obstacles: Vec<(f64, f64)> = all
+        .iter()
+        .filter(is_obstacle)
+        .map(|it| match it.subject() {
+            Subject::Recovery => (it.left, it.left + BADGE_WIDTH - LABEL_PADDING / 2.0),
+            subject if subject.mark().is_some() => {
+                (it.left - BADGE_WIDTH / 3.0, it.left + BADGE_WIDTH / 3.0)
+            }
+            _ => (it.left, it.right),
+        })
+        .collect();
+
+    let first_gap = |from: f64, to: f64, needed: f64| {
+        let starts = obstacles.iter().map(|it| it.1).filter(|it| *it > from);
+        let is_free = |left: &f64| {
+            left + needed <= to && obstacles.iter().all(|it| it.1 <= *left || left + needed <= it.0)
+        };
+        std::iter::once(from).chain(starts).find(is_free)
+    };
+
+    // Each fault of a merged bar keeps its number, so the words follow the last one.
+    let count = bar.entries.len();
+    let (left, mut labels) = match lane {
+        Lane::Fault if count > 1 => {
+            (bar.last_left, vec![trn!(count, "{count} fault", "{count} faults")])
+        }
+        _ => (bar.left, lanes.labels(&summary)),
+    };
+    if let [text] = &labels[..] {
+        let cuts = SHORTENED_LENGTHS.iter().filter_map(|it| text.char_indices().nth(*it));
+        let shortened: Vec<_> =
+            cuts.map(|(end, _)| format!("{}…", text[..end].trim_end())).collect();
+        labels.extend(shortened);
+    }
+
+    let start = left + (bar.badge_width() - LABEL_PADDING / 2.0).max(0.0);
+    let after = bar.right.max(start);
+    labels.into_iter().find_map(|text| {
+        let needed = text_metrics::width(&text, LABEL_SIZE, true) + LABEL_PADDING;
+        let outside = || {
+            first_gap(after, width, needed).filter(|it| has_room_after && *it < after + BADGE_WIDTH)
+        };
+        let left = first_gap(start, bar.right, needed).or_else(outside)?;
+        Some(Label { text, left, right: left + needed })
+    })
+}

@@ -1,0 +1,273 @@
+//! The timeline's three lanes, which plot what was true when. They name no cause.
+
+use faultline_kit::Lab;
+use faultline_kit::words::without_full_stop;
+use faultline_sim::faults::{FaultStage, Harm, Period, Periods};
+use faultline_sim::{Outcome, Phrase, Scene, StepIndex, Time, tr};
+
+use crate::explain::faults::Fault;
+use crate::explain::names::labels::{keyword_in_words, note_with_names};
+use crate::explain::names::words::{format_clock, format_span, violated_invariant};
+use crate::explain::narrate::capitalized_unless_name;
+use crate::explain::walk::harm_sentence;
+
+/// A row of the timeline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Lane {
+    /// What was injected, or is wrong with the setup.
+    Fault,
+    /// Incorrect state, and the times at which a node noticed something.
+    Error,
+    /// Harm to users.
+    Failure,
+}
+
+impl Lane {
+    /// All lanes, from the top.
+    pub const ALL: [Lane; 3] = [Lane::Fault, Lane::Error, Lane::Failure];
+
+    /// Returns the lane's name in stories and style sheets.
+    pub fn id(self) -> &'static str {
+        match self {
+            Lane::Fault => "fault",
+            Lane::Error => "error",
+            Lane::Failure => "failure",
+        }
+    }
+
+    /// Returns the lane with this [id](Lane::id).
+    pub fn named(id: &str) -> Option<Lane> {
+        Lane::ALL.into_iter().find(|it| it.id() == id)
+    }
+
+    /// Returns the lane that a spotlight's target names, such as `error-lane`.
+    pub fn of_target(target: &str) -> Option<Lane> {
+        Lane::named(target.strip_suffix("-lane")?)
+    }
+
+    /// Returns the lane's name on the screen.
+    pub fn title(self) -> &'static str {
+        match self {
+            Lane::Fault => tr!("Fault"),
+            Lane::Error => tr!("Error"),
+            Lane::Failure => tr!("Failure"),
+        }
+    }
+
+    /// Returns the stage that has the lane's icon and definition.
+    pub fn stage(self) -> FaultStage {
+        match self {
+            Lane::Fault => FaultStage::Introduced,
+            Lane::Error => FaultStage::Error,
+            Lane::Failure => FaultStage::Failure,
+        }
+    }
+}
+
+/// What a bar or a mark stands for.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Subject<'a> {
+    /// A fault, from its action to its repair.
+    Fault(&'a Fault),
+    /// Incorrect state that the lab reports.
+    Error(&'a Phrase),
+    /// A failure, with its first harm.
+    Failure(&'a Harm),
+    /// Damage that outlasts a failure.
+    Damage(&'a str),
+    /// A correct suspicion.
+    Detection(&'a str),
+    /// A wrong suspicion.
+    FalseAlarm(&'a str),
+    /// The end of a failure.
+    Recovery,
+}
+
+impl Subject<'_> {
+    /// Returns the name of this kind of subject in style sheets and tests.
+    pub fn id(self) -> &'static str {
+        match self {
+            Subject::Fault(_) | Subject::Error(_) | Subject::Failure(_) => self.lane().id(),
+            Subject::Damage(_) => "damage",
+            Subject::Detection(_) => "detected",
+            Subject::FalseAlarm(_) => "false-alarm",
+            Subject::Recovery => "recovered",
+        }
+    }
+
+    /// Returns the lane on which it is drawn.
+    pub fn lane(self) -> Lane {
+        match self {
+            Subject::Fault(_) => Lane::Fault,
+            Subject::Error(_) | Subject::Detection(_) | Subject::FalseAlarm(_) => Lane::Error,
+            Subject::Failure(_) | Subject::Damage(_) | Subject::Recovery => Lane::Failure,
+        }
+    }
+
+    /// Returns the stage whose icon is drawn, unless the subject is drawn as a bar.
+    pub fn mark(self) -> Option<FaultStage> {
+        match self {
+            Subject::Detection(_) => Some(FaultStage::Detected),
+            Subject::FalseAlarm(_) => Some(FaultStage::FalseAlarm),
+            Subject::Recovery => Some(FaultStage::Recovered),
+            _ => None,
+        }
+    }
+}
+
+/// A bar or a mark.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Entry<'a> {
+    /// What it stands for.
+    pub subject: Subject<'a>,
+    /// When it began.
+    pub start: Time,
+    /// The step in which it began, unless that was between two steps.
+    pub step: Option<StepIndex>,
+    /// When it ended. It is `None` for a bar under the playhead.
+    pub end: Option<Time>,
+}
+
+/// The lanes of a run, up to the time of a scene.
+#[derive(Clone, Copy)]
+pub struct Lanes<'a> {
+    /// The run's lab.
+    pub lab: &'a Lab,
+    /// The scene at the playhead.
+    pub scene: &'a Scene,
+    /// The result of [`Fault::all`] for that scene.
+    pub faults: &'a [Fault],
+}
+
+impl<'a> Lanes<'a> {
+    /// Returns the bars and marks in the order of time. A concealed scene has only the faults that were injected.
+    pub fn entries(&self) -> Vec<Entry<'a>> {
+        let mut entries: Vec<_> = self.fault_entries().collect();
+        if self.scene.is_concealed {
+            return entries;
+        }
+
+        let seen = &self.scene.observations;
+        entries.extend(entries_of(&seen.errors, Subject::Error));
+        entries.extend(entries_of(&seen.failures, Subject::Failure));
+        entries.extend(entries_of(&seen.damage, |it| Subject::Damage(it)));
+        entries.extend(entries_of(&seen.detections, |it| Subject::Detection(it)));
+        entries.extend(entries_of(&seen.false_alarms, |it| Subject::FalseAlarm(it)));
+
+        let recovery =
+            |start| Entry { subject: Subject::Recovery, start, step: None, end: Some(start) };
+        entries.extend(seen.failures.iter().filter_map(|it| it.end).map(recovery));
+        entries.sort_by_key(|it| it.start);
+        entries
+    }
+
+    /// Returns the bar that lights a lane's lamp: the newest one under the playhead.
+    pub fn ongoing(&self, lane: Lane) -> Option<Entry<'a>> {
+        let seen = &self.scene.observations;
+        let latest = match lane {
+            Lane::Fault => self.fault_entries().rfind(|it| it.end.is_none()),
+            _ if self.scene.is_concealed => None,
+            Lane::Error => entries_of(&seen.errors, Subject::Error).next_back(),
+            Lane::Failure => entries_of(&seen.failures, Subject::Failure).next_back(),
+        };
+        latest.filter(|it| it.end.is_none())
+    }
+
+    /// Returns the lanes whose lamps are lit.
+    pub fn lit(&self) -> Vec<Lane> {
+        Lane::ALL.into_iter().filter(|it| self.ongoing(*it).is_some()).collect()
+    }
+
+    fn fault_entries(&self) -> impl DoubleEndedIterator<Item = Entry<'a>> + use<'a> {
+        let is_concealed = self.scene.is_concealed;
+        let is_shown = move |fault: &&Fault| {
+            let is_injected = fault.number.is_some() && !fault.is_change();
+            !fault.is_harmless_change() && (is_injected || !is_concealed)
+        };
+
+        self.faults.iter().filter(is_shown).map(|fault| Entry {
+            subject: Subject::Fault(fault),
+            start: fault.time,
+            step: fault.steps.clone().next_back(),
+            end: fault.ended,
+        })
+    }
+
+    /// Returns the words that an entry may have on its bar, longest first.
+    pub fn labels(&self, entry: &Entry<'_>) -> Vec<String> {
+        let duration = || format_span(entry.end.unwrap_or(self.scene.time).since(entry.start));
+        match entry.subject {
+            Subject::Fault(fault) => vec![fault.description(self.lab)],
+            Subject::Error(phrase) => vec![self.error_label(phrase)],
+            Subject::Failure(_) if entry.end.unwrap_or(self.scene.time) == entry.start => {
+                vec![Lane::Failure.title().into()]
+            }
+            Subject::Failure(harm) => {
+                let duration = duration();
+                let label = match harm.outcome {
+                    _ if !harm.service.has_requests() => tr!("Failing for {duration}"),
+                    Some(Outcome::Wrong) => tr!("Wrong results for {duration}"),
+                    _ => tr!("Not all served for {duration}"),
+                };
+                vec![label, duration]
+            }
+            Subject::Damage(damage) => vec![
+                tr!("Lasting damage: {damage}", damage = self.note(damage)),
+                tr!("Lasting damage").into(),
+                tr!("Damage").into(),
+            ],
+            Subject::Detection(_) | Subject::FalseAlarm(_) | Subject::Recovery => Vec::new(),
+        }
+    }
+
+    /// Says in sentences what an entry stands for.
+    pub fn description(&self, entry: &Entry<'_>) -> String {
+        match entry.subject {
+            Subject::Fault(fault) => fault.sentences(self.lab),
+            Subject::Error(phrase) => tr!("{clause}.", clause = self.error_label(phrase)),
+            Subject::Failure(harm) => harm_sentence(self.lab, self.scene, harm).sentence.text,
+            Subject::Damage(note) => tr!("Lasting damage: {note}.", note = self.note(note)),
+            Subject::Detection(note) => tr!("Detected: {note}.", note = self.note(note)),
+            Subject::FalseAlarm(note) => tr!("False alarm: {note}.", note = self.note(note)),
+            Subject::Recovery => tr!("The failure ended.").into(),
+        }
+    }
+
+    /// Says when an entry was true.
+    pub fn period(&self, entry: &Entry<'_>) -> String {
+        let start = format_clock(entry.start);
+        let duration = format_span(entry.end.unwrap_or(self.scene.time).since(entry.start));
+        match entry.end {
+            None if entry.start == self.scene.time => tr!("It began at {start}."),
+            None => tr!("It began at {start}, and has lasted {duration} so far."),
+            Some(end) if end == entry.start => tr!("It happened at {start}."),
+            Some(end) => {
+                tr!("It lasted {duration}, from {start} to {end}.", end = format_clock(end))
+            }
+        }
+    }
+
+    fn error_label(&self, phrase: &Phrase) -> String {
+        let note = phrase.to_string();
+        match violated_invariant(self.scene, &note).map(keyword_in_words) {
+            Some(invariant) => tr!("The promise “{invariant}” was broken"),
+            None => capitalized_unless_name(&self.note(&note)),
+        }
+    }
+
+    fn note(&self, note: &str) -> String {
+        without_full_stop(&note_with_names(self.lab, note)).to_string()
+    }
+}
+
+fn entries_of<'a, T>(
+    periods: &'a Periods<T>,
+    subject: fn(&'a T) -> Subject<'a>,
+) -> impl DoubleEndedIterator<Item = Entry<'a>> {
+    periods.iter().map(move |Period { start, step, end, detail }| Entry {
+        subject: subject(detail),
+        start,
+        step,
+        end,
+    })
+}
