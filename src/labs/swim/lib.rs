@@ -73,7 +73,7 @@
 //! * All members know each other from the start; joining through a seed node is omitted. A node that restarts considers
 //!   all members alive.
 //! * A parameter selects between the paper's two probing orders, random and shuffled round-robin.
-//! * `suspect` in the fault strip corresponds to a declaration of failure here, because a node that SWIM merely
+//! * `suspect` in the ledger corresponds to a declaration of failure here, because a node that SWIM merely
 //!   suspects still counts as a member.
 
 mod content;

@@ -187,7 +187,7 @@ impl Spec<Node> for DetectorsSpec {
         };
 
         Some(match opinion {
-            (_, node, true) => phrase!("{node} is wrongly suspected ({detector})"),
+            (_, node, true) => phrase!("{node} is up, but suspected ({detector})"),
             (monitor, node, false) if world.is_cut(node, monitor) => {
                 phrase!("{monitor} cannot hear {node}")
             }

@@ -239,7 +239,7 @@ impl Subject for Facts {
 fn featured_node(world: &World<Node>, traces: &[Rc<Trace>]) -> NodeId {
     let compared = world.config().compared_detectors().count();
     let silent = silent_nodes(world).into_iter().min_by_key(|node| {
-        // Of the nodes that all suspect, the fault chain usually shows the one that fell silent first.
+        // Of the nodes that all suspect, the lanes usually show the one that fell silent first.
         let count = suspecting_detector_count(world, *node);
         let trace = traces.iter().find(|it| it.node == *node && count == compared);
         (count, trace.map(|it| it.current.start))

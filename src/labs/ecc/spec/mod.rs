@@ -171,26 +171,16 @@ impl Spec<Node> for EccSpec {
         }
     }
 
-    /// Flipped bits count as an error only once they are read. A lost or misplaced write counts immediately, because
+    /// Flipped bits activate their fault only once they are read. A lost or misplaced write counts immediately, because
     /// the faulty write has already happened.
     fn current_error(&self, _world: &World<Node>) -> Option<Phrase> {
-        let is_touched =
-            |it: &TrackedRecord| it.damaged_read.is_some() || it.is_replaced && !it.is_tampered;
-        let records = self.records.iter().zip(1_u8..);
-        let mut corrupted = records.filter(|(it, _)| it.wrong_bit_count > 0 && is_touched(it));
-        let (first, number) = corrupted.next()?;
-        let others: Vec<u8> = corrupted.map(|(_, number)| number).collect();
-        Some(match (&others[..], first.damage()) {
-            ([], Damage::Flips(bits)) => phrase!([bits] "record {number} has a wrong bit",
-                "record {number} has {bits} wrong bits"
-            ),
-            ([], _) => phrase!("record {number} is corrupted"),
-            ([other], _) => phrase!("records {number} and {other} are corrupted"),
-            _ => phrase!([others.len() + 1] "{count} records are corrupted",
-                "{count} records are corrupted",
-                count = others.len() + 1
-            ),
+        self.describe_corruption(|it| {
+            it.damaged_read.is_some() || it.is_replaced && !it.is_tampered
         })
+    }
+
+    fn latent_error(&self, _world: &World<Node>) -> Option<Phrase> {
+        self.describe_corruption(|_| true)
     }
 
     fn audience(&self, _: &World<Node>) -> Audience {
@@ -374,6 +364,25 @@ impl EccSpec {
             self.focused_record_index = harmful.unwrap_or(self.focused_record_index);
         }
         result
+    }
+
+    /// Describes the records that have wrong bits and satisfy a condition.
+    fn describe_corruption(&self, counts: fn(&TrackedRecord) -> bool) -> Option<Phrase> {
+        let records = self.records.iter().zip(1_u8..);
+        let mut corrupted = records.filter(|(it, _)| it.wrong_bit_count > 0 && counts(it));
+        let (first, number) = corrupted.next()?;
+        let others: Vec<u8> = corrupted.map(|(_, number)| number).collect();
+        Some(match (&others[..], first.damage()) {
+            ([], Damage::Flips(bits)) => phrase!([bits] "record {number} has a wrong bit",
+                "record {number} has {bits} wrong bits"
+            ),
+            ([], _) => phrase!("record {number} is corrupted"),
+            ([other], _) => phrase!("records {number} and {other} are corrupted"),
+            _ => phrase!([others.len() + 1] "{count} records are corrupted",
+                "{count} records are corrupted",
+                count = others.len() + 1
+            ),
+        })
     }
 
     /// Notes new damage to a record: makes the stage show that record, and forgets its earlier reads.

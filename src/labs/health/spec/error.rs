@@ -29,6 +29,13 @@ impl HealthSpec {
         })
     }
 
+    pub(super) fn describe_unreachable_database(&self, world: &World<Node>) -> Option<Phrase> {
+        let is_cut_off =
+            |node: &NodeId| world.is_cut(*node, DATABASE) || world.is_cut(DATABASE, *node);
+        let node = self.servers.iter().map(|it| it.node).find(is_cut_off)?;
+        Some(phrase!("{node} cannot reach the database"))
+    }
+
     /// Returns the servers that the lab's error is about.
     fn erroneous_servers(&self, world: &World<Node>) -> Vec<(NodeId, ServerProblem)> {
         let is_first_start = world.now() <= Time::ZERO + world.config().start;
@@ -50,7 +57,7 @@ impl HealthSpec {
             is_database_available(world)
                 || latest_fault_at(&faults, *node) > latest_fault_at(&faults, DATABASE)
         });
-        // The chain shows the error as the effect of the latest fault alone.
+        // The ledger records the error as the effect of the latest fault alone.
         let latest = servers.iter().filter_map(|it| latest_fault_at(&faults, it.0)).max();
         servers.retain(|it| latest_fault_at(&faults, it.0) == latest);
         servers

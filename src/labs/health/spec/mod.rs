@@ -244,6 +244,10 @@ impl Spec<Node> for HealthSpec {
         self.describe_error(world)
     }
 
+    fn latent_error(&self, world: &World<Node>) -> Option<Phrase> {
+        self.describe_unreachable_database(world)
+    }
+
     fn audience(&self, _: &World<Node>) -> Audience {
         Audience::Crowd("pages of the last second")
     }

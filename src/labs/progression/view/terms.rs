@@ -1,6 +1,6 @@
 //! The labels that name the leak, the tank and the people as fault, error and failure.
 //!
-//! They do not light up: the page's chain shows which stages a run has reached.
+//! They do not light up: the timeline's lamps show what is true.
 
 use faultline_picture::{Paint, Rect, Sheet, bold, regular};
 use faultline_sim::language::translate;

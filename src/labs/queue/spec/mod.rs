@@ -182,6 +182,17 @@ impl Spec<Node> for QueueSpec {
         errors.into_iter().find(|(applies, _)| *applies).map(|(_, text)| text)
     }
 
+    fn latent_error(&self, world: &World<Node>) -> Option<Phrase> {
+        let mut hidden = disk(world, QUEUE).queue.entries.iter().filter(|it| it.lease.is_some());
+        let is_kept = hidden.any(|entry| {
+            let order = self.orders.get(entry.letter.order);
+            order.is_some_and(|it| {
+                it.parcels > 0 && it.is_released && !is_ack_in_flight(world, it.number)
+            })
+        });
+        is_kept.then(|| phrase!("the queue keeps an order that has shipped"))
+    }
+
     fn audience(&self, _: &World<Node>) -> Audience {
         Audience::Crowd("requests of the last second")
     }

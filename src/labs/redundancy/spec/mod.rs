@@ -8,8 +8,8 @@ use std::collections::VecDeque;
 use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
+    NodeId, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
 };
 
 use crate::protocol::balancer::Balancer;
@@ -165,6 +165,12 @@ impl Spec<Node> for RedundancySpec {
             ([node], _) => phrase!("{node} ran out of memory"),
             _ => phrase!("several servers ran out of memory"),
         })
+    }
+
+    fn latent_error(&self, world: &World<Node>) -> Option<Phrase> {
+        let mut conditions = primaries(world).map(|(node, _)| world.condition(node));
+        let is_paused = conditions.any(|it| it == Some(Condition::Paused));
+        is_paused.then(|| phrase!("a paused server is still the primary"))
     }
 
     /// Returns whether a server gets more requests than it can answer. Its queue may grow too slowly to be measured,

@@ -7,6 +7,9 @@ use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::node::{Durable, Node, SUPERVISOR};
 use super::rules::reasons;
 
+/// The memory that a process uses when it starts.
+pub const BASE_MEMORY_PERCENT: u64 = 5;
+
 /// A machine, which starts and stops its process on the supervisor's commands and reports the process's state.
 #[derive(Clone, Debug)]
 pub struct Host {
@@ -206,7 +209,7 @@ impl Host {
             incarnation,
             partner_incarnation,
             state: ProcessState::Starting,
-            memory_percent: 5,
+            memory_percent: BASE_MEMORY_PERCENT,
             started_at,
         });
 

@@ -18,6 +18,7 @@ use faultline_sim::{
 };
 
 use crate::protocol::config::SessionTopology;
+use crate::protocol::host::BASE_MEMORY_PERCENT;
 use crate::protocol::host::{Host, ProcessState};
 use crate::protocol::message::Incarnation;
 use crate::protocol::node::{CLIENT, Node, ProcessReply, SUPERVISOR};
@@ -215,6 +216,15 @@ impl Spec<Node> for SupervisorSpec {
             None => phrase!("{node} is not ready", node = first.node),
             Some(_) => phrase!("several processes are not ready"),
         })
+    }
+
+    fn latent_error(&self, world: &World<Node>) -> Option<Phrase> {
+        let has_leaked = |node: &NodeId| {
+            let process = host_unless_crashed(world, *node).and_then(|it| it.process.as_ref());
+            process.is_some_and(|it| it.memory_percent > BASE_MEMORY_PERCENT)
+        };
+        let node = self.workers.iter().map(|it| it.node).find(has_leaked)?;
+        Some(phrase!("{node} holds leaked memory"))
     }
 
     fn is_repairing(&self, world: &World<Node>) -> bool {

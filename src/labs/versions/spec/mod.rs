@@ -197,7 +197,11 @@ impl Spec<Node> for VersionsSpec {
     }
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
-        match first_wrong_version(world) {
+        let is_erring = |node: &NodeId| {
+            version_state(world, *node)
+                .is_some_and(|it| it.last_answer_was_wrong && it.bugs_injected_at.is_some())
+        };
+        match VERSIONS.into_iter().find(is_erring) {
             Some(erring) => Some(phrase!("{erring}'s last answer was wrong")),
             None if is_in_flight(world, USERS, GUARD) => None,
             None => self.absences.request_loss.map(|_| phrase!("a request or its answer is lost")),

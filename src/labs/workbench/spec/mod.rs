@@ -381,6 +381,16 @@ impl Spec<Node> for WorkbenchSpec {
         }
     }
 
+    fn latent_error(&self, world: &World<Node>) -> Option<Phrase> {
+        let follows_lower = |(node, computer): &(NodeId, &Computer)| {
+            computer.reported_state.leader.is_some_and(|leader| leader < *node)
+        };
+        let (node, _) = awake_computers(world)
+            .find(follows_lower)
+            .filter(|_| world.config().class == ProgramClass::Bully)?;
+        Some(phrase!("{node} follows a lower node"))
+    }
+
     fn audience(&self, world: &World<Node>) -> Audience {
         self.class_checker().audience(world)
     }
