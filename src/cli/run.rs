@@ -393,7 +393,7 @@ fn print_verdicts(scene: &Scene, out: &mut impl Write) -> io::Result<()> {
             out,
             "Fault {}, {}.",
             fault.id.0,
-            faultline_play::explain::faults::strip::describe(fault)
+            faultline_play::explain::faults::stages::describe(fault)
         )?;
     }
 

@@ -165,6 +165,11 @@ impl ReplaysProps {
         };
         let harm = row.harm.describe(self.question);
 
+        let x = |time| px(scale.fraction_at(time) * STRIP_WIDTH);
+        let failures = row.end.observations.failures.iter();
+        let failures =
+            failures.map(|it| format!("M{} 4H{}v9H{0}z", x(it.start), x(it.end.unwrap_or(to))));
+
         // Without its `stop`, the run can go on. Undo keeps the clock, so the clock moves only if the period is over.
         let mut script = Script { digest: None, ..row.script.clone() };
         script.lines.pop();
@@ -205,7 +210,8 @@ impl ReplaysProps {
                         class="period"
                         d={format!("M{} 0H{STRIP_WIDTH}v38H{0}z", px(scale.fraction_at(from) * STRIP_WIDTH))}
                     />
-                    { render_requests(&row.end, scale, to, STRIP_WIDTH, 22.0) }
+                    <path class="failing" d={failures.collect::<String>()} />
+                    { render_requests(&row.end, scale, STRIP_WIDTH, 34.0, 18.0) }
                 </svg>
                 <span>
                     <span class="unseen">{ ": " }</span>{ harm }if self.open.is_some() { { Icon::Arrow.html() } }

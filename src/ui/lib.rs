@@ -25,7 +25,7 @@
 //! | `diagram.rs` | the message diagram, in sequence or to scale |
 //! | `bar/` | the top bar and its menus |
 //! | `dock/` | the actions and settings below the stage |
-//! | `timeline/` | the chain from fault to recovery, the playback controls, and the track with its markers |
+//! | `timeline/` | the playback controls, the lamps, and the track with its lanes and markers |
 //! | `panels/` | inspector, rules, log, causes, script |
 //! | `widgets/`, `collapsible.rs` | shared widgets: icons, menus, dialogs, tables, a collapsible section |
 //! | `program.rs` | the editor for learners' programs |

@@ -15,7 +15,7 @@ use faultline_play::story::Story;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};
-use crate::player::longest_caption;
+use crate::player::render_opening;
 use crate::route::{course_hash, find_listing};
 use crate::settings::Settings;
 use crate::state::Layout;
@@ -74,10 +74,9 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
-                    <div class="headline" data-longest={longest_caption(&Story::of(&session)).map(String::from)}>
-                        { headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }
-                        { crate::widgets::render_count(&session.run().user_count(), &scene.service) }
-                    </div>
+                    { render_opening(&Story::of(&session)).unwrap_or_else(|| html! {
+                        <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }</div>
+                    }) }
                     { render_static_stage(&scene, sizes) }
                     <div class="dock" data-room="phone" />
                 </section>

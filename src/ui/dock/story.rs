@@ -91,7 +91,7 @@ impl StoryBar<'_> {
         html! { <div class="stops" aria-hidden="true">{ for (1..).zip(&progress.story().parts).map(part) }</div> }
     }
 
-    /// Renders the opening, or the figures so far, or else the name of the part and the hint.
+    /// Renders the opening's mechanism, or the figures so far, or else the name of the part and the hint.
     fn render_middle(&self) -> Html {
         let progress = self.state.progress;
         let story = progress.story();
@@ -104,11 +104,7 @@ impl StoryBar<'_> {
 
         match progress.part() {
             None if !story.problem.is_empty() => html! {
-                <p class="middle opening">
-                    <b>{ render_prose(translate(story.problem)) }</b>
-                    { " " }
-                    <span>{ render_prose(translate(story.mechanism)) }</span>
-                </p>
+                <p class="middle opening">{ render_prose(translate(story.mechanism)) }</p>
             },
             _ if !figures.is_empty() && !progress.is_past_figures() => {
                 html! { <div class="middle figures"><ol>{ for figures }</ol></div> }

@@ -266,7 +266,7 @@ impl FigurePage {
             let speed = SPEEDS.partition_point(|speed| *speed < self.figure.speed);
             self.view.show_traces(&mut self.figure.session, speed.min(SPEEDS.len() - 1));
         }
-        if self.figure.has_chain {
+        if self.figure.has_lamps {
             self.view.panel_data.update_presses(&self.figure.session);
             self.view.panel_data.update_faults(&self.figure.session, &self.view.scene);
         }

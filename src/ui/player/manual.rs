@@ -19,12 +19,7 @@ impl Player {
     }
 
     pub fn render_move_track(&self) -> Html {
-        html! {
-            <>
-                <MoveTrack clock={self.clock.clone()} markers={self.timeline_markers()} />
-                <p class="pace move-pace">{ tr!("One move per step") }</p>
-            </>
-        }
+        html! { <MoveTrack clock={self.clock.clone()} markers={self.timeline_markers()} /> }
     }
 
     pub fn render_move_controls(&self) -> Html {

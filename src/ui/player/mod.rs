@@ -68,7 +68,7 @@ use super::{browser, crash_report, focus, keyboard_nav};
 use panels::Panels;
 use render::{Redraw, RenderThrottle};
 use screen::WindowState;
-pub use story::longest_caption;
+pub use story::render_opening;
 use url_sync::UrlState;
 pub use view::{RunView, ViewOptions};
 

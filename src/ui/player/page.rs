@@ -24,7 +24,8 @@ use crate::state::{Layout, Msg, PanelMsg};
 use crate::widgets::{Toasts, emphasis_class, render_count, render_prose};
 use crate::{browser, highlight, program};
 
-use super::{Player, longest_caption};
+use super::story::longest_caption;
+use super::{Player, render_opening};
 
 /// The headline's font size, and its share of the stage's width. A headline that does not fit gets two smaller lines.
 const HEADLINE_SIZE: f64 = 28.0;
@@ -174,6 +175,13 @@ impl Player {
     }
 
     fn render_headline(&self) -> Html {
+        let story = self.controller.followed_story();
+        let opening =
+            story.filter(|it| it.position() == 0).and_then(|it| render_opening(it.story()));
+        if let Some(opening) = opening {
+            return opening;
+        }
+
         let view = &self.views[0];
         let headline = self.controller.display(0).headline.get();
         let text = headline.claim();
@@ -189,7 +197,7 @@ impl Player {
 
         let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)
             > view.stage_size.0 * HEADLINE_SHARE;
-        let longest = self.controller.followed_story().and_then(|it| longest_caption(it.story()));
+        let longest = story.and_then(|it| longest_caption(it.story()));
         html! {
             <div class="headline" data-longest={longest.map(String::from)}>
                 <p

@@ -1,4 +1,4 @@
-//! The print layout: a lab's fault chain, stage, diagram, actions and link on one page.
+//! The print layout: a lab's lanes, stage, diagram, actions and link on one page.
 //!
 //! The stage and the diagram are laid out again at their printed size, so that their text stays readable. A comparison
 //! is printed as tables.

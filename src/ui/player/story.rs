@@ -11,6 +11,7 @@ use faultline_sim::tr;
 
 use crate::dock::StoryBar;
 use crate::state::Layout;
+use crate::widgets::render_prose;
 
 use super::Player;
 
@@ -18,6 +19,17 @@ use super::Player;
 pub fn longest_caption(story: &Story) -> Option<&str> {
     let captions = story.parts.iter().flat_map(|part| &part.captions).map(|it| translate(&it.text));
     captions.max_by_key(|text| text_metrics::width(text, 100.0, true) as u64)
+}
+
+/// Renders the story's first sentence in the headline's place, if it has one.
+pub fn render_opening(story: &Story) -> Option<Html> {
+    (!story.problem.is_empty()).then(|| {
+        html! {
+            <div class="headline" data-longest={longest_caption(story).map(String::from)}>
+                <p class="say">{ render_prose(translate(story.problem)) }</p>
+            </div>
+        }
+    })
 }
 
 impl Player {

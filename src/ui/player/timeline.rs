@@ -5,49 +5,42 @@ use yew::prelude::{Html, classes, html};
 use faultline_controller::SOLVED_HEADLINE;
 use faultline_diagrams::timeline::TimeScale;
 use faultline_play::Rhythm;
+use faultline_play::explain::faults::lanes::Lane;
 use faultline_sim::{Time, tr};
 
 use crate::state::Layout;
-use crate::timeline::{
-    Chain, ChainProps, Markers, RunBand, SpeedMenu, Track, Transport, undo_button,
-};
+use crate::timeline::{Markers, RunLanes, SpeedMenu, Track, Transport, render_lamps, undo_button};
 
 use super::Player;
 
 impl Player {
     pub fn render_timeline(&self) -> Html {
-        let runs = || self.controller.runs().sides().iter().zip(&self.views).enumerate();
-        let chains = runs().map(|(side, (run, view))| {
-            let lab = run.session().lab();
-            let scene = &view.scene;
-            let props = ChainProps::new(
-                &run.name,
-                lab,
-                scene,
-                &view.panel_data.faults,
-                &view.count,
-                self.dispatch(side),
-            );
+        let sides = self.controller.runs().sides().iter().zip(&self.views).enumerate();
+        let runs: Vec<_> = sides
+            .map(|(side, (run, view))| RunLanes {
+                name: run.name.clone().into(),
+                lab: run.session().lab(),
+                scene: view.scene.clone(),
+                faults: view.panel_data.faults.clone(),
+                count: view.count,
+                dispatch: self.dispatch(side),
+            })
+            .collect();
 
-            html! { <Chain ..props /> }
-        });
-        let bands = runs().map(|(_, (run, view))| RunBand {
-            name: run.name.clone().into(),
-            scene: view.panel_data.scene.clone(),
-        });
-
-        // On a phone, the chain has no room for Undo. It joins the playback buttons while there is something to undo.
+        // A phone has room for Undo only while there is something to undo.
         let is_phone = self.window_state.layout == Layout::Phone;
         let has_undo = self.story_bar().is_none() && (self.clock.can_undo || !is_phone);
         let undo = has_undo.then(|| undo_button(self.clock.can_undo, &self.dispatch(0)));
+
+        let ids = |lanes: &[Lane]| lanes.iter().map(|it| it.id()).collect::<Vec<_>>().join(" ");
+        let hidden = self.controller.followed_story().map(|it| ids(&it.hidden_lanes()));
+        let stop =
+            self.controller.story_caption().filter(|_| !self.controller.playback().is_moving());
         let is_solved = self.views.len() == 1
             && self.controller.display(0).headline.get().id == SOLVED_HEADLINE;
         html! {
-            <footer class={classes!("timeline", is_solved.then_some("solved"))}>
-                <section class="stories" id="region-strip" tabindex="-1" aria-label={tr!("From fault to recovery")}>
-                    <div>{ for chains }</div>
-                    if !is_phone { { undo.clone() } }
-                </section>
+            <footer class={classes!("timeline", is_solved.then_some("solved"))}
+                data-hidden={hidden} data-spotlight={stop.map(|it| ids(&it.lanes))}>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
                         is_playing={self.controller.playback().offers_pause()}
@@ -59,29 +52,34 @@ impl Player {
                         is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
                         dispatch={self.dispatch(0)}
                     />
-                    if is_phone { { undo } }
-                    if self.controller.plays_by_move() {
-                        { self.with_lazy_views(|views| (views.move_track)(self)) }
-                    } else {
-                        <Track
-                            scale={self.timeline_scale()}
-                            clock={self.clock.clone()}
-                            bands={bands.collect::<Vec<_>>()}
-                            moments={self.controller.ticks().map(|it| it.1.clone()).unwrap_or_default()}
-                            markers={self.timeline_markers()}
-                            dispatch={self.dispatch(0)}
-                        />
-                        if let Some(button) = self.render_story_button() {
-                            { button }
+                    { undo }
+                    <div class="band">
+                        { render_lamps(&runs) }
+                        if self.controller.plays_by_move() {
+                            { self.with_lazy_views(|views| (views.move_track)(self)) }
                         } else {
-                            <SpeedMenu
-                                speed={self.controller.playback().pace.speed}
-                                pace={self.controller.pace()}
-                                is_automatic={self.controller.has_automatic_speed()}
-                                zooms_to_playhead={self.controller.playback().zooms_to_playhead}
+                            <Track
+                                scale={self.timeline_scale()}
+                                clock={self.clock.clone()}
+                                {runs}
+                                moments={self.controller.ticks().map(|it| it.1.clone()).unwrap_or_default()}
+                                markers={self.timeline_markers()}
                                 dispatch={self.dispatch(0)}
                             />
                         }
+                    </div>
+                    if self.controller.plays_by_move() {
+                        <p class="pace move-pace">{ tr!("One move per step") }</p>
+                    } else if let Some(button) = self.render_story_button() {
+                        { button }
+                    } else {
+                        <SpeedMenu
+                            speed={self.controller.playback().pace.speed}
+                            pace={self.controller.pace()}
+                            is_automatic={self.controller.has_automatic_speed()}
+                            zooms_to_playhead={self.controller.playback().zooms_to_playhead}
+                            dispatch={self.dispatch(0)}
+                        />
                     }
                 </section>
             </footer>

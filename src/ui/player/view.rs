@@ -116,7 +116,7 @@ impl RunView {
     /// Rebuilds the stage and the diagram from `scene`, which must be current. Unchanged values keep their `Shared`
     /// pointer, so they do not re-render.
     pub fn update(&mut self, session: &mut Session, options: ViewOptions) {
-        // The fault chain and the served count follow every render, so that they never contradict the stage.
+        // The lanes and the served count follow every render, so that they never contradict the stage.
         self.count = session.run().user_count();
         self.panel_data.update_faults(session, &self.scene);
         self.update_ring(options.shows_protocol_names, options.keeps_logs);

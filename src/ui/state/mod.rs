@@ -43,7 +43,7 @@ pub enum Dialog {
     Table,
     SendCommand(NodeId),
     Causes(faultline_play::analysis::causes::Question),
-    /// The legend for the stage and the fault chain.
+    /// The legend for the stage and the lanes.
     Legend,
     /// Further actions on the selected node, link or message.
     MoreActions,
@@ -64,7 +64,7 @@ pub enum Dialog {
 pub enum Layout {
     /// One column: panels go below the stage, and menus open as bottom sheets.
     Phone,
-    /// A medium-width window: the fault chain is shown without details, and "Share" moves into the main menu.
+    /// A medium-width window: "Share" moves into the main menu.
     Medium,
     /// The full layout.
     Wide,

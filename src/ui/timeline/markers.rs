@@ -4,11 +4,13 @@
 use yew::prelude::{Callback, FocusEvent, Html, MouseEvent, PointerEvent, classes, html};
 
 use faultline_controller::{Shared, join_phrases};
+use faultline_diagrams::lanes::{Bar, fault_rows};
 use faultline_diagrams::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_kit::Lab;
 use faultline_picture::text_metrics;
 use faultline_play::Chip;
 use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::lanes::{Lane, Subject};
 use faultline_play::explain::names::labels;
 use faultline_play::explain::names::words::format_clock;
 use faultline_play::explain::press::{Press, Presses};
@@ -20,10 +22,12 @@ use crate::number::px;
 use crate::state::{MarkerMsg, Msg};
 use crate::widgets::{Icon, filter_map_callback, render_fault_number};
 
+use super::lanes::{FAULT_HEIGHT, rem};
+
 /// Width of an icon-only marker, in pixels at the default text size. `LABEL_PADDING` is the width that a labelled
 /// marker needs in addition to its text.
 const ICON_MARKER_WIDTH: f64 = 48.0;
-const LABEL_PADDING: f64 = 48.0;
+const LABEL_PADDING: f64 = 32.0;
 
 #[derive(Clone, PartialEq)]
 pub struct Markers {
@@ -71,11 +75,13 @@ fn accessible_name(label: &str, chip: &Chip, time: Time) -> String {
 impl Markers {
     /// Renders the markers on a track of the given `width`. Markers that would overlap are merged into a single marker
     /// that shows their count and the most important of them. `place` returns the fraction of the track at which an
-    /// action lies, and whether it gets a marker.
+    /// action lies, and whether it gets a marker. With the run's `bars`, a fault's marker is the handle of its bar, and
+    /// the others go where no bar is.
     pub fn render(
         &self,
         scale: TimeScale,
         width: f64,
+        bars: Option<&[Bar<'_>]>,
         place: &dyn Fn(Time, &str) -> (f64, bool),
     ) -> Html {
         let unit = browser::text_scale();
@@ -110,13 +116,35 @@ impl Markers {
         let left = |it: &TrackAction<'_>| {
             (place(it.time, it.text).0 * width).min(width - ICON_MARKER_WIDTH * unit).max(0.0)
         };
-        let offsets: Vec<f64> = all.iter().map(left).collect();
+        let rows = bars.map_or(1, fault_rows);
+        let row_height = FAULT_HEIGHT / rows.max(2) as f64;
+        let bars: Vec<&Bar<'_>> =
+            bars.into_iter().flatten().filter(|it| it.subject().lane() == Lane::Fault).collect();
+
+        let bar_of = |action: &TrackAction<'_>| {
+            let subject = Subject::Fault(self.fault_of(action)?);
+            bars.iter().find(|bar| bar.entries.iter().any(|it| it.subject == subject))
+        };
+        // The room from a position to the next bar of a row. It is negative on a bar.
+        let room_in = |row: usize, x: f64| {
+            let later = bars.iter().filter(|it| {
+                it.row == row && it.reach().max(it.left + ICON_MARKER_WIDTH) * unit > x + 1.0
+            });
+            later.map(|it| it.left * unit).fold(width, f64::min) - x
+        };
+        let row_of = |action: &TrackAction<'_>| {
+            let repaired =
+                bars.iter().filter(|it| it.summary().end == Some(action.time)).map(|it| it.row);
+            let is_free =
+                |row: &usize| room_in(*row, left(action)) >= ICON_MARKER_WIDTH * unit - 1.0;
+            bar_of(action)
+                .map(|it| it.row)
+                .or_else(|| repaired.chain(0..rows).find(is_free))
+                .unwrap_or(rows - 1)
+        };
 
         let held = self.drag.map(|it| it.0).or(self.is_focus_chosen.then_some(self.focused_index));
-        let marker = |range: std::ops::Range<usize>| {
-            let group = &all[range.clone()];
-            let end = offsets.get(range.end).unwrap_or(&width);
-
+        let marker = |group: &[&TrackAction<'_>], row: usize, end: f64| {
             // Reversed, so that the earliest of equally important actions wins.
             let shown = group.iter().rev().max_by_key(|it| {
                 let is_held = held.is_some() && it.chip_index == held;
@@ -124,36 +152,63 @@ impl Markers {
                 let lasts = self.fault_of(it).is_some_and(|fault| fault.ended.is_none());
                 (is_held, it.chip_index.is_some(), it.press.is_some(), self.effect_of(it), lasts)
             });
-            let shown = shown.unwrap_or(&group[0]);
+            let shown = *shown.unwrap_or(&group[0]);
 
             // Place the label at its own action, so that earlier events do not look like its effects.
-            let x = left(shown).min(end - ICON_MARKER_WIDTH * unit).max(offsets[range.start]);
-            let room = end - x;
+            let has_bar = bar_of(shown).is_some();
+            let x = if has_bar {
+                place(shown.time, shown.text).0.clamp(0.0, 1.0) * width
+            } else {
+                left(shown).min(end - ICON_MARKER_WIDTH * unit).max(left(group[0]))
+            };
+            let room = (end - x).min(room_in(row, x));
+
             let is_tab_stop = group.iter().any(|it| it.chip_index == Some(self.focused_index));
             let presses =
                 group.chunk_by(|one, next| one.press.is_some() && one.press == next.press).count();
-            let label =
-                self.fault_of(shown).map_or_else(|| shown.label(self.lab), |it| it.label(self.lab));
+            let label = self
+                .fault_of(shown)
+                .map_or_else(|| shown.label(self.lab), |it| it.description(self.lab));
             let label = if presses > 1 { format!("{label} +{}", presses - 1) } else { label };
             let fits = (text_metrics::width(&label, 12.0, true) + LABEL_PADDING) * unit <= room;
             let count = (presses > 1).then(|| format!("+{}", (presses - 1).min(99)));
-            let text = if fits { Some(label) } else { count };
+            let text = if fits { Some(label) } else { count }.filter(|_| !has_bar);
 
             let key = shown
                 .chip_index
-                .map_or_else(|| format!("at {}", range.start), |index| index.to_string());
+                .map_or_else(|| format!("{row} at {}", shown.time.0), |index| index.to_string());
             let done: Vec<&str> =
                 group.iter().filter(|it| it.chip_index.is_some()).map(|it| it.text).collect();
+            let style = format!(
+                "left:{}px;top:{};height:{}",
+                px(x),
+                rem(row_height * row as f64),
+                rem(row_height)
+            );
             html! {
-                <li {key} data-actions={done.join("\n")} ~style={format!("left:{}px", px(x))}>
-                    { self.render_marker(shown, text, fits, is_tab_stop, scale, width) }
+                <li {key} class={classes!(has_bar.then_some("handle"))} data-actions={done.join("\n")} ~style={style}>
+                    { self.render_marker(shown, text, is_tab_stop, scale, width) }
                 </li>
             }
         };
 
+        let action_rows: Vec<usize> = all.iter().map(row_of).collect();
+        let mut markers = Vec::new();
+        for row in 0..rows {
+            let own: Vec<_> =
+                all.iter().zip(&action_rows).filter(|it| *it.1 == row).map(|it| it.0).collect();
+            let offsets: Vec<f64> = own.iter().map(|it| left(it)).collect();
+            for range in group_overlapping(&offsets, ICON_MARKER_WIDTH * unit) {
+                let end = *offsets.get(range.end).unwrap_or(&width);
+                let first = own[range.start];
+                markers.push(((first.time, first.chip_index), marker(&own[range], row, end)));
+            }
+        }
+        markers.sort_by_key(|(order, _)| *order);
+
         html! {
             <ul class="markers" id="region-script" tabindex="-1" aria-label={tr!("Actions in this run")}>
-                { for group_overlapping(&offsets, ICON_MARKER_WIDTH * unit).into_iter().map(marker) }
+                { for markers.into_iter().map(|(_, marker)| marker) }
             </ul>
         }
     }
@@ -183,14 +238,13 @@ impl Markers {
         &self,
         placed: &TrackAction<'_>,
         text: Option<String>,
-        is_wide: bool,
         is_tab_stop: bool,
         scale: TimeScale,
         width: f64,
     ) -> Html {
         let fault = self.fault_of(placed);
         let (icon, tone) = match self.effect_of(placed) {
-            _ if fault.is_some_and(Fault::is_change) => (Icon::Sliders, Some("neutral")),
+            _ if fault.is_some_and(Fault::is_harmless_change) => (Icon::Sliders, Some("neutral")),
             ActionEffect::Neutral => (Icon::Sliders, Some("neutral")),
             ActionEffect::Repair => (Icon::Restart, Some("repair")),
             _ => (Icon::Bolt, None),
@@ -248,9 +302,6 @@ impl Markers {
                 onpointercancel={drop}
             >
                 { fault.map_or_else(|| icon.html(), render_fault_number) }{ " " }{ text }
-                if is_wide && self.can_drag {
-                    { Icon::Grip.html() }
-                }
             </button>
         }
     }

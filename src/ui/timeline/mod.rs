@@ -1,7 +1,7 @@
-//! The timeline at the bottom of the page: the fault chain, the playback controls, and the track of requests and
-//! actions.
+//! The timeline at the bottom of the page: the playback controls, the lamps, and the track with its three lanes.
 
-mod chain;
+mod lamps;
+mod lanes;
 mod markers;
 mod moves;
 mod playhead;
@@ -15,11 +15,12 @@ use faultline_sim::{StepIndex, Time, tr};
 use crate::state::{Direction, Edit, Msg, PlaybackMsg};
 use crate::widgets::Icon;
 
-pub use chain::{Chain, ChainProps};
+pub use lamps::{lamp_state, render_lamps, render_still_lamps};
+pub use lanes::RunLanes;
 pub use markers::Markers;
 pub use moves::MoveTrack;
 pub use speed::SpeedMenu;
-pub use track::{RunBand, Track, render_requests};
+pub use track::{Track, render_requests};
 
 /// The runs' current time and position, and which edits are available.
 #[derive(Clone, Default, PartialEq)]

@@ -66,21 +66,19 @@ pub fn MoveTrack(props: &MoveTrackProps) -> Html {
     });
 
     html! {
-        <div class="band move-band">
-            <div class="track" ref={track_ref}>
-                <div class="move-line" aria-hidden="true" ~style={at(current)}>
-                    <>{ for signs }</>
-                    <>{ for ticks.map(|number| html! { <span ~style={at(number)}>{ number }</span> }) }</>
-                </div>
-                <input type="range" class="scrubber" min="0" max={length.to_string()} value={current.to_string()}
-                {oninput}
-                    aria-label={tr!("Position in the run")} aria-valuetext={tr!(
-                        "Move {current} of {count}, event {position}, {description}", description = clock.last_event
-                    )} />
-                { render_markers(markers.clone(), &scale, width) }
-                <div class="playhead" ~style={at(current)}>
-                    { render_playhead(clock, html! { { tr!("Move {current}") } }, &markers.dispatch) }
-                </div>
+        <div class="track move-track" ref={track_ref}>
+            <div class="move-line" aria-hidden="true" ~style={at(current)}>
+                <>{ for signs }</>
+                <>{ for ticks.map(|number| html! { <span ~style={at(number)}>{ number }</span> }) }</>
+            </div>
+            <input type="range" class="scrubber" min="0" max={length.to_string()} value={current.to_string()}
+            {oninput}
+                aria-label={tr!("Position in the run")} aria-valuetext={tr!(
+                    "Move {current} of {count}, event {position}, {description}", description = clock.last_event
+                )} />
+            { render_markers(markers.clone(), &scale, width) }
+            <div class="playhead" ~style={at(current)}>
+                { render_playhead(clock, html! { { tr!("Move {current}") } }, &markers.dispatch) }
             </div>
         </div>
     }
@@ -103,5 +101,10 @@ fn render_markers(mut markers: Markers, scale: &MoveScale, width: f64) -> Html {
     // Dragging a marker by one move shifts it by the mean time between two moves.
     let from = scale.time_of(0);
     let mean = scale.time_of(scale.count()).since(from).us() / scale.count().max(1) as u64;
-    markers.render(TimeScale { from, to: from + Span(mean * scale.length() as u64) }, width, &place)
+    markers.render(
+        TimeScale { from, to: from + Span(mean * scale.length() as u64) },
+        width,
+        None,
+        &place,
+    )
 }

@@ -1,14 +1,14 @@
-//! The timeline's track. Served requests are drawn as bars above the track's line, and failed requests as bars below
-//! the line. Dragging on the track moves the playhead.
+//! The timeline's track: the lanes, the requests, the axis and the playhead. Dragging on it moves the playhead.
 
 use std::fmt::Write;
 
 use web_sys::Element;
 use yew::prelude::*;
 
-use faultline_controller::Shared;
-use faultline_diagrams::timeline::{RequestBar, TimeScale, silent_outages};
+use faultline_diagrams::lanes::place;
+use faultline_diagrams::timeline::TimeScale;
 use faultline_play::analysis::compare::Move;
+use faultline_play::explain::faults::lanes::Lane;
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::{Scene, Time, tr};
 
@@ -17,34 +17,21 @@ use crate::number::px;
 use crate::state::{Msg, PlaybackMsg};
 use crate::widgets::filter_map_callback;
 
+use super::lanes::{FAILURE_HEIGHT, REQUESTS_HEIGHT, lane_top};
 use super::playhead::render_playhead;
-use super::{Markers, TimelineState};
+use super::{Markers, RunLanes, TimelineState};
 
-/// Vertical position of the first run's line. This and the next two sizes are in pixels at the default text size.
-const FIRST_LINE_Y: f64 = 46.5;
-const LINE_SPACING: f64 = 34.0;
-const AXIS_HEIGHT: f64 = 35.5;
-
-/// Maximum bar height above and below a line, in pixels.
-const BAR_HEIGHT_ABOVE: f64 = 18.0;
-const BAR_HEIGHT_BELOW: f64 = 13.0;
+/// The height of the axis, in pixels at the default text size.
+const AXIS_HEIGHT: f64 = 22.0;
 
 /// Minimum pointer movement on the playhead, in pixels, that counts as a drag rather than a click.
 const DRAG_THRESHOLD_PX: i32 = 4;
-
-/// The horizontal band of the track that shows one run's requests.
-#[derive(Clone, PartialEq)]
-pub struct RunBand {
-    /// The name of the run, if there are several runs.
-    pub name: AttrValue,
-    pub scene: Shared<Scene>,
-}
 
 #[derive(Properties, PartialEq)]
 pub struct TrackProps {
     pub scale: TimeScale,
     pub clock: TimelineState,
-    pub bands: Vec<RunBand>,
+    pub runs: Vec<RunLanes>,
     /// The moments to mark on the line.
     pub moments: Vec<Time>,
     pub markers: Markers,
@@ -104,37 +91,35 @@ pub fn Track(props: &TrackProps) -> Html {
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
     let unit = browser::text_scale();
     let scale = props.scale;
-    let height =
-        (FIRST_LINE_Y + LINE_SPACING * (props.bands.len() - 1) as f64 + AXIS_HEIGHT) * unit;
+    let height = lane_top(Lane::Error, props.runs.len()) + AXIS_HEIGHT;
+    let bars: Vec<_> =
+        props.runs.iter().map(|it| place(&it.lanes(), scale, width / unit)).collect();
     html! {
-        <div class="band">
-            <p class="band-names" aria-hidden="true">
-                if props.bands.len() > 1 {
-                    for band in &props.bands { <b>{ band.name.clone() }</b> }
-                }
-            </p>
-            <div
-                class="track"
-                ref={track_ref}
-                ~style={format!("height:{}px", px(height))}
-                {onpointerdown}
-                {onpointermove}
-                {onpointerup}
-            >
-                { render_track_svg(props, width / unit, height / unit) }
-                { render_scrubber(props) }
-                { props.markers.render(
-                    scale, width, &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))
+        <div
+            class="track"
+            ref={track_ref}
+            ~style={format!("height:{}px", px(height * unit))}
+            {onpointerdown}
+            {onpointermove}
+            {onpointerup}
+        >
+            { render_track_svg(props, width / unit, height) }
+            { render_scrubber(props) }
+            <>{ for props.runs.iter().enumerate().map(|(index, run)| run.render_bars(&bars[index], index)) }</>
+            { props.markers.render(
+                scale,
+                width,
+                Some(&bars[0]),
+                &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))
+            ) }
+            <div class="playhead" data-playhead={format!("{} {} {width:.0}", scale.from.0, scale.to.0)}>
+                { render_playhead(
+                    &props.clock,
+                    html! {
+                        <span class="clock" data-clock="" aria-hidden={props.clock.playing_since.map(|_| "true")} />
+                    },
+                    &props.dispatch
                 ) }
-                <div class="playhead" data-playhead={format!("{} {} {width:.0}", scale.from.0, scale.to.0)}>
-                    { render_playhead(
-                        &props.clock,
-                        html! {
-                            <span class="clock" data-clock="" aria-hidden={props.clock.playing_since.map(|_| "true")} />
-                        },
-                        &props.dispatch
-                    ) }
-                </div>
             </div>
         </div>
     }
@@ -162,28 +147,16 @@ pub fn use_measured_width() -> (NodeRef, f64) {
 fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     let x = |time: Time| props.scale.fraction_at(time).clamp(0.0, 1.0) * width;
     let now = x(props.clock.time);
-    let band = |(index, band): (usize, &RunBand)| {
-        let y = FIRST_LINE_Y + LINE_SPACING * index as f64;
-        render_requests(&band.scene, props.scale, props.clock.time, width, y)
+    let requests = |(index, run): (usize, &RunLanes)| {
+        let bottom = lane_top(Lane::Failure, index) + FAILURE_HEIGHT;
+        render_requests(&run.scene, props.scale, width, bottom, REQUESTS_HEIGHT)
     };
 
-    // Each fault has a pin at its start, and a line for its duration.
-    let faults = props.bands[0]
-        .scene
-        .faults
-        .iter()
-        .filter(|fault| fault.introduced().time <= props.scale.to);
-
-    let mut pins = String::new();
-    let mut spans = String::new();
-    for fault in faults.filter(|fault| fault.introduced().time > Time::ZERO) {
-        let from = x(fault.introduced().time);
-        let to = fault.ended.map_or(now, x);
-        if fault.introduced().time >= props.scale.from {
-            let _ = write!(pins, "M{} 12V{}", px(from), px(height - AXIS_HEIGHT));
-        }
-        if fault.present || fault.ended.is_some() {
-            let _ = write!(spans, "M{} 12H{}", px(from), px(to));
+    // A rule above each lane but the first.
+    let mut rules = String::new();
+    for run in 0..props.runs.len() {
+        for lane in [Lane::Error, Lane::Failure] {
+            let _ = write!(rules, "M0 {}H{}", lane_top(lane, run), px(width));
         }
     }
 
@@ -209,13 +182,13 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
 
     html! {
         <svg class="track-picture" viewBox={format!("0 0 {} {}", px(width.max(1.0)), px(height))} aria-hidden="true">
-            <>{ for props.bands.iter().enumerate().map(band) }</>
-            <path class="pins" d={pins} /><path class="spans" d={spans} />
+            <path class="dividers" d={rules} />
+            <>{ for props.runs.iter().enumerate().map(requests) }</>
             for moment in props.moments.iter().filter(|it| (props.scale.from..=props.scale.to).contains(it)) {
                 <circle
                     class={classes!("moment", (*moment > props.clock.time).then_some("ahead"))}
                     cx={px(x(*moment))}
-                    cy={px(FIRST_LINE_Y)}
+                    cy={px(height - AXIS_HEIGHT)}
                     r="4"
                 />
             }
@@ -224,48 +197,37 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     }
 }
 
-/// Renders a run's requests along a line at the height `y`, which is solid up to `now`.
-pub fn render_requests(scene: &Scene, scale: TimeScale, now: Time, width: f64, y: f64) -> Html {
-    let x = |time: Time| scale.fraction_at(time).clamp(0.0, 1.0) * width;
-    let now = x(now);
-    let bars = scale.request_bars(&scene.requests, width);
-    let mut outages = String::new();
-    for (from, to) in silent_outages(scene) {
-        let from = px(x(from));
-        let to = px(x(to));
-        let _ = write!(outages, "M{from} {}H{to}v{BAR_HEIGHT_BELOW}H{from}z", y + 2.0);
+/// Renders a run's requests as columns on a line at `bottom`: the failed ones, and above them the served ones.
+pub fn render_requests(
+    scene: &Scene,
+    scale: TimeScale,
+    width: f64,
+    bottom: f64,
+    height: f64,
+) -> Html {
+    let mut served = String::new();
+    let mut failed = String::new();
+    for bar in scale.request_bars(&scene.requests, width) {
+        let left = px(bar.left * width + 1.0);
+        let across = px((bar.width * width - 2.0).clamp(2.0, 9.0));
+        let unit = height / (bar.served + bar.failed).max(1.0);
+
+        for (path, below, share) in
+            [(&mut failed, 0.0, bar.failed), (&mut served, bar.failed, bar.served)]
+        {
+            if share > 0.0 {
+                let base = px(bottom - below * unit);
+                let _ = write!(path, "M{left} {base}v{}h{across}V{base}z", px(-share * unit));
+            }
+        }
     }
 
     html! {
         <g>
-            <path class="still-unserved" d={outages} />
-            <path class="past" d={format!("M0 {y}H{}", px(now))} />
-            <path class="future" d={format!("M{} {y}H{}", px(width), px(now))} />
-            <path class="served" d={bars_svg_path(&bars, width, y - 2.0, |bar| -bar.served * BAR_HEIGHT_ABOVE)} />
-            <path class="unserved" d={bars_svg_path(&bars, width, y + 2.0, |bar| bar.failed * BAR_HEIGHT_BELOW)} />
+            <path class="baseline" d={format!("M0 {bottom}H{}", px(width))} />
+            <path class="served" d={served} /><path class="unserved" d={failed} />
         </g>
     }
-}
-
-/// Returns the bars as one SVG path. `height` is negative for a bar above the line.
-fn bars_svg_path(
-    bars: &[RequestBar],
-    width: f64,
-    y: f64,
-    height: impl Fn(&RequestBar) -> f64,
-) -> String {
-    let mut path = String::new();
-    for bar in bars.iter().filter(|bar| height(bar) != 0.0) {
-        let across = (bar.width * width - 3.5).clamp(1.0, 9.0);
-        let _ = write!(
-            path,
-            "M{} {y}v{}h{}V{y}z",
-            px(bar.left * width + 1.0),
-            px(height(bar)),
-            px(across)
-        );
-    }
-    path
 }
 
 /// Renders the slider for keyboards and screen readers. Its values are microseconds, and the arrow keys step by event.

@@ -4,7 +4,7 @@ use yew::prelude::{Callback, Event, Html, MouseEvent, Properties, SubmitEvent, c
 
 use faultline_kit::Lab;
 use faultline_play::explain::announce::Level;
-use faultline_play::explain::faults::strip::{STAGES, stage_meaning};
+use faultline_play::explain::faults::stages::STAGES;
 use faultline_play::script::Verb;
 use faultline_play::share::embed::options::Motion;
 use faultline_sim::language::translate;
@@ -156,7 +156,7 @@ pub fn render_stage_definitions() -> Html {
             { for STAGES.into_iter().map(|stage| html! {
                 <div>
                     <dt>{ Icon::for_fault_stage(stage).html() }{ translate(stage.word()) }</dt>
-                    <dd>{ stage_meaning(stage) }</dd>
+                    <dd>{ stage.meaning() }</dd>
                 </div>
             }) }
         </dl>

@@ -8,7 +8,7 @@ use faultline_play::explain::faults::Fault;
 pub fn render_fault_number(fault: &Fault) -> Html {
     html! {
         if let Some(number) = fault.number {
-            <span class={classes!("fault-number", fault.is_change().then_some("neutral"))}>{ number }</span>
+            <span class={classes!("fault-number", fault.is_harmless_change().then_some("neutral"))}>{ number }</span>
         }
     }
 }

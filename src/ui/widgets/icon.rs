@@ -17,7 +17,7 @@ pub enum Icon {
     Check,
     Shield,
     Moon,
-    Bell,
+    EyeOff,
     Crown,
     Hand,
     Follower,
@@ -62,7 +62,6 @@ pub enum Icon {
     Presentation,
     Keyboard,
     Code,
-    Grip,
     Send,
     Pager,
     Mail,
@@ -79,7 +78,7 @@ impl Icon {
             Icon::Check => icondata_lu::LuCheck,
             Icon::Shield => icondata_lu::LuShieldCheck,
             Icon::Moon => icondata_lu::LuMoon,
-            Icon::Bell => icondata_lu::LuBellOff,
+            Icon::EyeOff => icondata_lu::LuEyeOff,
             Icon::Crown => icondata_lu::LuCrown,
             Icon::Hand => icondata_lu::LuHand,
             Icon::Follower => icondata_lu::LuArrowDownToLine,
@@ -125,7 +124,6 @@ impl Icon {
             Icon::Presentation => icondata_lu::LuPresentation,
             Icon::Keyboard => icondata_lu::LuKeyboard,
             Icon::Code => icondata_lu::LuCode,
-            Icon::Grip => icondata_lu::LuGripVertical,
             Icon::Send => icondata_lu::LuSend,
             Icon::Pager => icondata_lu::LuBell,
         };
@@ -150,7 +148,7 @@ impl Icon {
             FaultStage::Recovered => Icon::Check,
             FaultStage::Latent => Icon::Moon,
             FaultStage::Masked => Icon::Shield,
-            FaultStage::FalseAlarm => Icon::Bell,
+            FaultStage::FalseAlarm => Icon::EyeOff,
         }
     }
 

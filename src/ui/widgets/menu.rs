@@ -27,6 +27,8 @@ pub struct MenuProps {
     /// opens the menu above the button.
     #[prop_or_default]
     pub class: Classes,
+    #[prop_or(true)]
+    pub is_tab_stop: bool,
     #[prop_or_default]
     pub onopen: Callback<()>,
     pub children: Html,
@@ -103,6 +105,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     html! {
         <div class={classes!("menu-anchor", props.class.clone())} ref={root} {onkeydown}>
             <button type="button" class={props.button.clone()} ref={button} onclick={toggle}
+                tabindex={(!props.is_tab_stop).then_some("-1")}
                 aria-label={props.name.clone()} aria-expanded={is_open.to_string()}>
                 { props.label.clone() }
             </button>

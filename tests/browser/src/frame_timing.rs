@@ -149,6 +149,18 @@ pub fn measure_hands() -> Vec<(String, f64)> {
     labs.into_iter().flat_map(measure).collect()
 }
 
+/// Measures playback with full lanes: a detector that flaps, after 10 and after 1,000 simulated seconds.
+pub fn measure_full_lanes() -> Vec<(String, f64)> {
+    let measure = |steps: u32| {
+        let route = format!("#/lab/heartbeat?seed=1&threshold=1&loss_percent=20&at={steps}");
+        let page = Page::open_with_motion(&route);
+        page.set_viewport_size(1440, 900);
+        page.click("Play");
+        measure_work(&page, &format!("lanes/{steps}-events"))
+    };
+    [2_000, 200_000].into_iter().flat_map(measure).collect()
+}
+
 /// Presses *Step* twenty times in each core lab, through a crash and its outcome. Returns the longest time from a press
 /// to the next paint.
 pub fn measure_slowest_step() -> Vec<(String, f64)> {

@@ -97,6 +97,7 @@ fn main() {
                 .chain(frame_timing::measure_main_pages())
                 .chain(frame_timing::measure_heavy_traffic())
                 .chain(frame_timing::measure_hands())
+                .chain(frame_timing::measure_full_lanes())
                 .chain(frame_timing::measure_slowest_step())
                 .chain(frame_timing::measure_stories())
                 .chain(loading::measure_load_times())

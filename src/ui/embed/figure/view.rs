@@ -6,7 +6,7 @@ use faultline_course::figure::{Chart, Slider};
 use faultline_course::lesson::Button;
 use faultline_diagrams::logs::{COLUMNS_MAX, Cell, Logs, Row, ServerState, column_label};
 use faultline_kit::words::capitalized;
-use faultline_play::explain::faults::chain::incident_chain;
+use faultline_play::explain::faults::lanes::Lanes;
 use faultline_play::explain::names::labels;
 use faultline_play::explain::names::words::{format_metric, format_span, summary_with_count};
 use faultline_sim::language::translate;
@@ -18,6 +18,7 @@ use crate::number::{decimal, svg_polyline_path};
 use crate::pictures::CustomStage;
 use crate::stage::{RingStage, RingStageProps};
 use crate::state::Selection;
+use crate::timeline::{lamp_state, render_still_lamps};
 use crate::widgets::{Icon, icon_button, render_prose};
 
 /// Width and height of a chart's view box.
@@ -48,7 +49,7 @@ impl FigurePage {
                 if figure.has_picture() { { self.render_picture() } }
                 // A wide ring has the logs beside it already.
                 if figure.has_logs && self.view.ring.logs.is_none() { { render_logs(&Logs::of(&self.view.scene)) } }
-                if figure.has_chain { { self.render_chain() } }
+                if figure.has_lamps { { self.render_lamps() } }
                 { figure.chart.as_ref().map(render_chart).unwrap_or_default() }
                 if has_controls {
                     <div class="figure-controls">
@@ -114,24 +115,10 @@ impl FigurePage {
         html! { <div {class} role="img" aria-label={self.describe_picture()} ~style={style}>{ stage }</div> }
     }
 
-    /// Renders the stages that the incident has reached.
-    fn render_chain(&self) -> Html {
+    fn render_lamps(&self) -> Html {
         let lab = self.figure.session.lab();
-        let scene = &*self.view.scene;
-        let steps = incident_chain(lab, scene, &self.view.panel_data.faults).into_iter().map(|step| {
-            let is_reached = step.reached.is_some();
-            let icon = Icon::for_fault_stage(step.stage);
-            html! {
-                <li class={is_reached.then_some("reached")} data-stage-name={step.stage.word().replace(' ', "-")}>
-                    <span class="sign">{ icon.html() }</span>
-                    <b>{ step.title() }</b>
-                    <small>{ step.when() }</small>
-                    if !is_reached { <span class="unseen">{ tr!("not reached") }</span> }
-                </li>
-            }
-        });
-
-        html! { <ol class="figure-chain" aria-label={tr!("From fault to recovery")}>{ for steps }</ol> }
+        let lanes = Lanes { lab, scene: &self.view.scene, faults: &self.view.panel_data.faults };
+        render_still_lamps(|lane| lamp_state(&lanes, lane))
     }
 
     /// Describes the picture for screen readers. A moving picture changes too quickly to be read out.

@@ -1,16 +1,16 @@
-//! The footer of a shift: the stages of the fault chain that the operator knows about, and a timeline that only moves
-//! forward.
+//! The footer of a shift: the lamps, as far as the operator knows them, and a timeline that only moves forward.
 
 use yew::prelude::{Callback, Html, classes, html};
 
-use faultline_course::outage::{Dashboard, ShiftEnd};
-use faultline_sim::faults::FaultStage;
+use faultline_course::outage::Dashboard;
+use faultline_play::explain::faults::lanes::Lane;
 use faultline_sim::tr;
 
 use super::charts::{position_style, tick_minutes};
 use super::view::on_click;
 use super::{Msg, OnCallPage, SKIP_MINUTES, speeds};
 use crate::number::decimal;
+use crate::timeline::render_still_lamps;
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 
@@ -41,7 +41,7 @@ pub fn render_footer(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
     html! {
         <footer class="timeline">
             if state.system.is_none() && state.debrief.is_none() {
-                <div class="stories"><div>{ render_fault_chain(dashboard, state.shift.counts_jobs()) }</div></div>
+                { render_known_state(dashboard, state.shift.counts_jobs()) }
             }
             <div class="playback" data-playing={is_playing.to_string()}>
                 <div class="transport">
@@ -78,43 +78,14 @@ pub fn render_footer(state: &OnCallPage, dashboard: &Dashboard, send: &Callback<
     }
 }
 
-fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
-    let time = |minute| dashboard.time_of_day(minute);
-    let failure = dashboard.failing_since.map(|since| tr!("since {time}", time = time(since)));
-    let detected = dashboard.alert.as_ref().map(|(at, _)| tr!("paged at {time}", time = time(*at)));
-    let recovered = (dashboard.end == Some(ShiftEnd::Restored)).then(|| {
-        faultline_sim::language::format(tr!("time of day" => "at {time}"), &[&time(dashboard.now)])
-    });
-
-    let steps = [
-        (FaultStage::Introduced, tr!("Fault"), "", None, tr!("unknown")),
-        (FaultStage::Error, tr!("Error"), "", None, tr!("unknown")),
-        (
-            FaultStage::Failure,
-            tr!("Failure"),
-            "is-fault",
-            failure,
-            tr!("no error or failure" => "none"),
-        ),
-        (FaultStage::Detected, tr!("Detected"), "is-seen", detected, tr!("not yet")),
-        (FaultStage::Recovered, tr!("Recovered"), "is-good", recovered, tr!("not yet")),
-    ];
-
-    let step = |(stage, title, tone, reached, otherwise): (
-        _,
-        &'static str,
-        _,
-        Option<String>,
-        &str,
-    )| {
-        html! {
-            <li class={classes!(reached.is_some().then_some("reached"))}><span>
-                <span class={classes!("sign", if reached.is_some() { tone } else { "pending" })}>
-                    { Icon::for_fault_stage(stage).html() }
-                </span>
-                <b>{ title }</b>{ " " }<small>{ reached.unwrap_or(otherwise.into()) }</small>
-            </span></li>
+fn render_known_state(dashboard: &Dashboard, counts_jobs: bool) -> Html {
+    let since = dashboard.failing_since.filter(|_| dashboard.is_failing);
+    let lamp = |lane| match (lane, since) {
+        (Lane::Fault | Lane::Error, _) => (false, tr!("unknown").into()),
+        (Lane::Failure, Some(minute)) => {
+            (true, tr!("since {time}", time = dashboard.time_of_day(minute)))
         }
+        (Lane::Failure, None) => (false, String::new()),
     };
 
     let latest = dashboard.traffic.last().copied().unwrap_or_default();
@@ -127,8 +98,8 @@ fn render_fault_chain(dashboard: &Dashboard, counts_jobs: bool) -> Html {
     };
 
     html! {
-        <div class="story">
-            <ol class="chain" aria-label={tr!("From fault to recovery")}>{ for steps.map(step) }</ol>
+        <div class="known-state">
+            { render_still_lamps(lamp) }
             <p class={classes!("status", if dashboard.is_failing { "is-fault" } else { "is-good" })}>
                 { Icon::Person.html() }{ status }
             </p>

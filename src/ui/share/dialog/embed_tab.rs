@@ -190,7 +190,7 @@ fn part_label(part: Part) -> &'static str {
     match part {
         Part::Stage => tr!("Stage"),
         Part::Space => tr!("Message diagram"),
-        Part::Strip => tr!("Fault chain"),
+        Part::Strip => tr!("Lanes"),
         Part::Rules => tr!("Rules"),
         Part::State => tr!("State"),
         Part::Log => tr!("Events"),

@@ -25,7 +25,7 @@ fn raft_is_stepped_broken_and_repaired() {
 fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
     let killed = leader_number(page);
     page.kill(&killed);
-    page.wait_for_control("Fault at…");
+    page.wait_for_control("Fault: lit");
 
     let name = page.wait_for_control(&format!("n{killed},…")).name;
     assert!(name.contains("crashed") && !name.contains("leader"), "{name}");
@@ -35,7 +35,9 @@ fn raft_cluster_recovers_after_the_user_kills_the_leader(page: &Page) {
     page.click("Play");
 
     // No client has sent a request yet, so the election harms nobody.
-    page.wait_for_control("Masked…");
+    page.wait_for_control("Error: Detected…");
+    page.wait_for_control("Error: dark");
+    assert!(page.has_control("Failure: dark"));
     page.click("Pause");
     assert_ne!(leader_number(page), killed);
     page.restart(&killed);

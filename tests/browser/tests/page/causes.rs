@@ -9,7 +9,7 @@ fn three_crashes_are_explained_and_a_replay_opens_as_a_run() {
     let texts = |css: &str| {
         page.eval(&format!("[...document.querySelectorAll('{css}')].map(it => it.textContent)"))
     };
-    page.click("What caused this?");
+    page.choose_menu_item("Failure: lit", "What caused this?");
     page.wait_until("the rows", "document.querySelectorAll('.replays button').length === 8");
 
     for place in ["#causes-answer", ".harmful", ".marker"] {
@@ -22,4 +22,14 @@ fn three_crashes_are_explained_and_a_replay_opens_as_a_run() {
     assert_eq!(texts(".marker .fault-number"), json!(["1", "2"]));
     page.click("Undo");
     page.wait_until("failing users", "document.querySelector('.status .is-fault')");
+
+    // The first crash had a short failure of its own.
+    page.press_key("Escape");
+    let bar = page.centre_of("document.querySelector('.bars [data-subject=failure] button')");
+    page.send_mouse_event("mousePressed", bar);
+    page.send_mouse_event("mouseReleased", bar);
+    page.click("Go to 1.…");
+    page.wait_until("its start", "document.querySelector('.clock').textContent.startsWith('1.')");
+    assert!(page.has_control("Failure: lit"));
+    assert_eq!(texts(".bars .fault-number"), json!(["1"]));
 }

@@ -181,10 +181,10 @@ impl Student {
         self.activate_control("Play");
         self.wait_for_text("is the new leader (term 2)");
         self.pause();
-        self.activate_control("Detected…");
-        let detected = self.page.text_of("[data-stage-name=detected] strong");
+        self.activate_control("Error: dark");
+        let detected = self.page.text_of(".lamp .menu");
         self.page.press_key("Escape");
-        assert!(detected.contains(&format!("n{killed}")), "{detected}");
+        assert!(detected.contains(&format!("suspects n{killed}")), "{detected}");
         assert_ne!(self.leader_number(), killed);
     }
 

@@ -29,7 +29,7 @@ fn line_across_link(page: &Page, link: &str) -> Line {
     page.wait_until(link, &button);
     page.wait_for_next_frame();
     let (x, y) = page.centre_of(&button);
-    [30.0, 5.0, -18.0].map(|by| (x + by, y - by))
+    [45.0, 5.0, -18.0].map(|by| (x + by / 8.0, y - by))
 }
 
 fn drag_without_release(page: &Page, path: &[Point]) {

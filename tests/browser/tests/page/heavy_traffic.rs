@@ -85,7 +85,7 @@ fn all_views_keep_updating_on_a_slow_machine() {
 
     for (part, shown) in [
         ("the stage", ".stage-picture [data-part=halo]"),
-        ("the chain", ".chain .reached:last-child"),
+        ("the lanes", ".bars [data-subject=recovered]"),
         ("the diagram", ".diagram-picture .fault-bar"),
         ("the timeline", "[data-chip]"),
     ] {

@@ -72,11 +72,11 @@ fn hovering_and_focusing_a_log_row_highlight_the_same_event() {
 }
 
 #[test]
-fn hovering_a_fault_stage_or_marker_highlights_the_matching_event() {
+fn hovering_a_bar_or_a_marker_highlights_the_matching_event() {
     let page = open_lab_with_panel("Messages");
     page.click("To scale");
     page.click("Zoom out");
-    for css in [".chain li[data-step]", "[data-chip]"] {
+    for css in [".bars [data-subject=fault]", "[data-chip]"] {
         hover_over(&page, "");
         hover_over(&page, css);
         let step = page.eval(&format!("document.querySelector({css:?}).dataset.step"));

@@ -8,12 +8,12 @@ pub const VIEWPORT_SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844
 /// A script that lists the labels of the visible controls outside the picture and the editor. A segmented control
 /// counts once, like a list with the same choices.
 const VISIBLE_CONTROLS_JS: &str = "[...document.querySelectorAll('a, button, select, input[type=range]')]
-    .filter(it => it.checkVisibility({ opacityProperty: true }) && !it.closest('.stage, .chain, .skip, .workbench, .side.design') && !it.matches('input + input, .segments > button + button'))
+    .filter(it => it.checkVisibility({ opacityProperty: true }) && !it.closest('.stage, .lamps, .bars, .skip, .workbench, .side.design') && !it.matches('input + input, .segments > button + button'))
     .map(it => (it.closest('.setting') ?? it).textContent.trim())";
 
 /// A script that lists the elements that overflow the window or overlap each other.
 pub const MISPLACED_ELEMENTS_JS: &str = "(() => {
-    const parts = [...document.querySelectorAll('header.bar > :not(.spread), .say, .stage, .dock > :not(.presets), .chain b, .status, .transport > *, .track, .pace')]
+    const parts = [...document.querySelectorAll('header.bar > :not(.spread), .say, .stage, .dock > :not(.presets), .lamp b, .status, .transport > *, .track, .pace')]
         .filter(it => it.checkVisibility() && it.clientWidth + it.getBoundingClientRect().width > 4)
         .map(it => ({ name: it.textContent.slice(0, 30) || it.className, box: it.getBoundingClientRect() }));
     const found = parts.filter(({ box }) => box.left < 0 || box.right > innerWidth || box.bottom > innerHeight).map(it => `${it.name} leaves`);
@@ -36,7 +36,7 @@ fn lab_autoplays_and_keeps_playing_after_a_fault() {
     let page = Page::open_with_motion("#/lab/raft?seed=1");
     page.wait_for_control("Pause");
     page.click("Kill n4, the leader");
-    page.wait_for_control("Detected…");
+    page.wait_for_control("Error: Detected…");
     assert!(page.has_control("Pause"));
 }
 

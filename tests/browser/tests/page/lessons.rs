@@ -54,13 +54,13 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     activate_by_keyboard(&page, "Next");
 
     page.wait_for_text("Two sides");
-    let chain = "getComputedStyle(document.querySelector('.story')).visibility";
+    let lamps = "getComputedStyle(document.querySelector('.lamps')).visibility";
     assert_eq!(
-        (page.eval(chain), page.text_of(".say")),
+        (page.eval(lamps), page.text_of(".say")),
         ("hidden".into(), "The run is paused, so make your prediction.".into())
     );
     submit_answer(&page, "Only n1", "Not quite");
-    assert_eq!(page.eval(chain), "visible");
+    assert_eq!(page.eval(lamps), "visible");
     page.wait_for_text("Both n1 and n5");
     let clock = page.text_of(".clock");
     activate_by_keyboard(&page, "Show me the moment");

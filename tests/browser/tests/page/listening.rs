@@ -53,7 +53,7 @@ fn a_story_a_crash_and_a_dialog_are_each_heard_once() {
     let page = listen_to("#/lab/raft");
     assert_heard(&page, &["focus: Raft With one server, one crash stops your service."]);
 
-    go_to(&page, "Start again, and write x = 6");
+    go_to(&page, "Write x = 6");
     for stop in ["Only the leader takes writes.", "n1 learns that a majority", "Only now does c1"] {
         page.press_key("Enter");
         assert_heard(&page, &[&format!("said: {stop}")]);

@@ -81,7 +81,7 @@ fn table_view_prints_in_full() {
 
     let others = [
         "header.bar",
-        ".stories",
+        ".lamps",
         ".stage",
         ".diagram-region",
         ".transport",

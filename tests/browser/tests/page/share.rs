@@ -166,7 +166,7 @@ fn embed_tab_shows_a_configurable_iframe_snippet_and_a_live_preview(page: &Page)
 /// The embed checkboxes of the share dialog. Each entry has the label, the URL option, the option's value, and the
 /// selector of the element that the checkbox shows or hides.
 const EMBED_CHECKBOXES: [(&str, &str, &str, &str); 3] = [
-    ("Fault chain", "panels", "strip", ".stories"),
+    ("Lanes", "panels", "strip", ".lamps"),
     ("Stage", "panels", "stage", ".stage-region"),
     ("Partitions", "actions", "part", ".act-part"),
 ];

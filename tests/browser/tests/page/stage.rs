@@ -179,11 +179,11 @@ const SMALL_TEXTS_JS: &str =
     .filter(text => parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getCTM().a, text.getCTM().b) < 14.9)
     .map(text => `${text.textContent} (${text.getAttribute('class')})`)";
 
-/// A script that checks that the fault chain's five labels are visible and do not overlap.
-const IS_FAULT_CHAIN_READABLE_JS: &str = "(() => {
-    const words = [...document.querySelectorAll('.chain b')].map(word => word.getBoundingClientRect());
-    return words.length === 5 && words.every((word, place) =>
-        word.width > 0 && (place === 0 || words[place - 1].right <= word.left));
+/// A script that checks that the three lamps' labels are visible and do not overlap.
+const ARE_LAMPS_READABLE_JS: &str = "(() => {
+    const words = [...document.querySelectorAll('.lamp b')].map(word => word.getBoundingClientRect());
+    return words.length === 3 && words.every((word, place) =>
+        word.width > 0 && (place === 0 || words[place - 1].right <= word.left || words[place - 1].bottom <= word.top));
 })()";
 
 #[test]
@@ -200,7 +200,7 @@ fn the_projector_theme_is_readable_without_overlaps() {
         page.wait_for_next_frame();
         assert_no_overlaps(&page, setup);
         assert_eq!(page.eval(SMALL_TEXTS_JS), serde_json::json!([]), "{setup}");
-        assert_eq!(page.eval(IS_FAULT_CHAIN_READABLE_JS), true, "{setup}");
+        assert_eq!(page.eval(ARE_LAMPS_READABLE_JS), true, "{setup}");
         page.goto("#/");
     }
 }

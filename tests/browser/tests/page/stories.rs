@@ -54,11 +54,11 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
         page.press_key("Enter");
     }
     page.wait_until("the link", "document.activeElement.textContent.startsWith('Take the lesson')");
-    assert!(page.has_control("Play") && page.has_control("Recovered…"));
+    assert!(page.has_control("Play") && page.has_control("Failure: The failure ended…"));
     page.click("Explore");
     page.goto("#/lab/raft");
     page.click("Back to the story");
-    page.click("Start again, and write x = 6");
+    page.click("Write x = 6");
     assert_eq!(page.eval("!!document.querySelector('.invitation')"), false);
 }
 
@@ -178,7 +178,7 @@ fn a_small_projector_gives_most_of_its_height_to_the_picture() {
     let edges = |css: &str| format!("document.querySelector('{css}').getBoundingClientRect()");
     page.wait_until("a large picture", &format!("{}.height > 0.55 * innerHeight", edges(".stage")));
     assert_eq!(
-        page.eval(&format!("{}.right <= {}.left", edges(".chain li:last-child"), edges(".undo"))),
+        page.eval(&format!("{}.right <= {}.left", edges(".transport"), edges(".lamps"))),
         true
     );
 }
@@ -207,11 +207,11 @@ fn a_choice_in_the_dock_replays_the_actions_under_that_choice() {
     page.eval(&format!("{MAIN_BUTTON}.click()"));
     page.wait_for_next_frame();
 
-    let fault = page.text_of(".chain li");
+    let fault = page.text_of(".bars li");
     let picture = page.eval("document.querySelector('.parts-picture').textContent");
     page.click("Refuse");
     assert_ne!(page.eval("document.querySelector('.parts-picture').textContent"), picture);
-    assert_eq!(page.text_of(".chain li"), fault);
+    assert_eq!(page.text_of(".bars li"), fault);
 }
 
 #[test]

@@ -20,7 +20,7 @@ fn the_page_works_without_errors_when_storage_is_blocked() {
     page.wait_until("the theme", "document.documentElement.dataset.theme === 'dark'");
     page.goto("#/lab/raft?seed=1");
     page.kill(4);
-    page.wait_for_control("Fault at…");
+    page.wait_for_control("Fault: lit");
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn user_can_cause_a_failure_three_clicks_from_the_front_page() {
     page.click("Open the Raft lab");
     page.click("Explore");
     page.click("Kill n…");
-    page.wait_until("the failure", "document.querySelector('.reached[data-stage-name=failure]')");
+    page.wait_until("the failure", "document.querySelector('.bars [data-subject=failure]')");
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn table_view_lists_nodes_links_messages_and_events_with_action_buttons() {
 }
 
 #[test]
-fn the_legend_explains_the_fault_chain_terms() {
+fn the_legend_explains_the_stages_of_a_fault() {
     let page = Page::open("#/lab/raft?seed=1");
     page.choose_menu_item("Menu", "What the symbols mean");
     for word in ["latent", "masked", "false alarm", "failure", "Users notice"] {
@@ -141,9 +141,9 @@ fn the_legend_explains_the_fault_chain_terms() {
 }
 
 #[test]
-fn the_fault_chain_shows_a_false_alarm_without_an_injected_fault() {
+fn the_lanes_show_a_false_alarm_without_an_injected_fault() {
     let page = Page::open("#/lab/heartbeat?seed=1&threshold=1&loss_percent=20&at=2000");
-    page.wait_for_control("False alarm…");
+    page.wait_for_control("Error: False alarm…");
 }
 
 #[test]
@@ -253,7 +253,7 @@ fn wcag_text_spacing_clips_nothing() {
         );
 
         let cut = page.eval(
-            "[...document.querySelectorAll('button:not(.spot), .tab, .chain b, h2')]
+            "[...document.querySelectorAll('button:not(.spot), .tab, .lamp b, h2')]
                 .filter(part => part.checkVisibility() && part.scrollHeight > part.clientHeight + 4 && getComputedStyle(part).overflowY === 'hidden')
                 .map(part => part.textContent)",
         );

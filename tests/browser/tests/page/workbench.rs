@@ -315,11 +315,11 @@ fn a_solved_assignment_shows_no_failure_until_its_run_plays_again() {
     drop_program_file(&page, program);
     page.wait_for_text("Your program passes all checks");
 
-    let is_shown = "getComputedStyle(document.querySelector('.chain [data-stage-name=failure]')).visibility === 'visible'";
+    let is_shown = "getComputedStyle(document.querySelector('.lamp[data-lane=failure]')).visibility === 'visible'";
     assert_eq!(page.eval(is_shown), false);
 
     page.click("Play");
-    page.wait_until("the chain", is_shown);
+    page.wait_until("the lamps", is_shown);
 }
 
 #[test]

@@ -362,6 +362,6 @@ fn kill_leader_button_injects_a_fault_with_one_click() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.click("Kill n4, the leader");
     page.step_to_next_change();
-    page.wait_for_control("Fault at…");
-    page.wait_until("the error", "document.querySelector('.reached[data-stage-name=error]')");
+    page.wait_for_control("Fault: lit");
+    page.wait_until("the error", "document.querySelector('.bars [data-subject=error]')");
 }

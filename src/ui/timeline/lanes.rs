@@ -1,0 +1,173 @@
+//! The bars and marks on a run's lanes. Each opens a menu that reads it.
+
+use yew::prelude::{AttrValue, Callback, Classes, Html, MouseEvent, classes, html};
+
+use faultline_controller::Shared;
+use faultline_diagrams::lanes::{Bar, fault_rows};
+use faultline_kit::Lab;
+use faultline_play::analysis::causes::Question;
+use faultline_play::explain::faults::Fault;
+use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
+use faultline_play::explain::names::words::format_clock;
+use faultline_sim::language::join_sentences;
+use faultline_sim::{Scene, UserCount, tr, trn};
+
+use crate::number::decimal;
+use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
+use crate::widgets::menu::MenuItem;
+use crate::widgets::{Icon, Menu, render_fault_number};
+
+/// The heights of the lanes, in pixels at the default text size. `timeline.css` gives the lamps the same heights.
+pub const FAULT_HEIGHT: f64 = 50.0;
+const ERROR_HEIGHT: f64 = 24.0;
+pub const FAILURE_HEIGHT: f64 = 28.0;
+/// The lower part of the lane of failures, which has the requests.
+pub const REQUESTS_HEIGHT: f64 = 9.0;
+
+/// What the lanes and the lamps show of one run.
+#[derive(Clone, PartialEq)]
+pub struct RunLanes {
+    /// The name of the run, if there are several runs.
+    pub name: AttrValue,
+    pub lab: &'static Lab,
+    pub scene: Shared<Scene>,
+    pub faults: Shared<Vec<Fault>>,
+    pub count: UserCount,
+    pub dispatch: Callback<Msg>,
+}
+
+/// Returns the top of a lane of the run with this index. All runs share the lane of faults.
+pub fn lane_top(lane: Lane, run: usize) -> f64 {
+    let first = FAULT_HEIGHT + (ERROR_HEIGHT + FAILURE_HEIGHT) * run as f64;
+    match lane {
+        Lane::Fault => 0.0,
+        Lane::Error => first,
+        Lane::Failure => first + ERROR_HEIGHT,
+    }
+}
+
+/// Converts pixels at the default text size to a CSS length.
+pub fn rem(pixels: f64) -> String {
+    format!("{}rem", decimal(pixels / 16.0, 3))
+}
+
+impl RunLanes {
+    pub fn lanes(&self) -> Lanes<'_> {
+        Lanes { lab: self.lab, scene: &self.scene, faults: &self.faults }
+    }
+
+    /// Renders the bars of the run with this index, as a list in the order of time.
+    pub fn render_bars(&self, bars: &[Bar<'_>], run: usize) -> Html {
+        let row_height = FAULT_HEIGHT / fault_rows(bars) as f64;
+        let item = |bar: &Bar<'_>| {
+            let entry = bar.summary();
+            let lane = entry.subject.lane();
+            let height = match lane {
+                Lane::Fault => row_height,
+                Lane::Error => ERROR_HEIGHT,
+                Lane::Failure => FAILURE_HEIGHT - REQUESTS_HEIGHT,
+            };
+            let top = lane_top(lane, run) + row_height * bar.row as f64;
+            let style = format!(
+                "left:{};top:{};width:{};height:{}",
+                rem(bar.left),
+                rem(top),
+                rem(bar.right - bar.left),
+                rem(height)
+            );
+
+            html! {
+                <li
+                    key={format!("{} {} {:?}", entry.subject.id(), entry.start.0, (entry.step, bar.row))}
+                    class={classes!(entry.end.is_none().then_some("ongoing"))}
+                    data-lane={lane.id()}
+                    data-subject={entry.subject.id()}
+                    data-step={entry.step.filter(|_| self.name.is_empty()).map(|it| it.to_string())}
+                    ~style={style}
+                >
+                    { self.render_bar(bar, &entry) }
+                </li>
+            }
+        };
+
+        html! {
+            <ol class="bars" aria-label={with_run_name(&self.name, tr!("From fault to recovery"))}>
+                { for bars.iter().filter(|it| run == 0 || it.subject().lane() != Lane::Fault).map(item) }
+            </ol>
+        }
+    }
+
+    /// A bar may be too small to point at, so its lane's lamp offers the same, also to the keyboard.
+    fn render_bar(&self, bar: &Bar<'_>, entry: &Entry<'_>) -> Html {
+        let lanes = self.lanes();
+        let label = html! {
+            <>
+                if let Some(stage) = entry.subject.mark() {
+                    <span class="sign">{ Icon::for_fault_stage(stage).html() }</span>
+                }
+                if let Subject::Fault(fault) = bar.subject() { { render_fault_number(fault) } }
+                if let Some(label) = &bar.label {
+                    <span
+                        class={classes!("words", (label.right > bar.right).then_some("outside"))}
+                        ~style={format!("left:{}", rem(label.left - bar.left))}
+                    >
+                        { &label.text }
+                    </span>
+                }
+            </>
+        };
+
+        let description = lanes.description(entry);
+        let period = match bar.entries.len() {
+            1 => lanes.period(entry),
+            count => trn!(
+                count,
+                "{count} of these lies between {start} and {end}.",
+                "{count} of these lie between {start} and {end}.",
+                start = format_clock(entry.start),
+                end = format_clock(entry.end.unwrap_or(self.scene.time))
+            ),
+        };
+        let reading = join_sentences(&[&description, &period]);
+        let name = tr!("{label}: {value}", label = entry.subject.lane().title(), value = reading);
+
+        let go = MenuItem::new(Icon::Arrow, tr!("Go to {time}", time = format_clock(entry.start)));
+        html! {
+            <Menu class="up" button={Classes::new()} name={AttrValue::from(name)} is_tab_stop=false {label}>
+                <p><strong>{ description }</strong></p>
+                <p class="soft">{ period }</p>
+                { go.into_button(self.seek(entry)) }
+                { self.render_question(entry) }
+            </Menu>
+        }
+    }
+
+    /// Returns the callback that goes to an entry's start.
+    pub fn seek(&self, &Entry { start, step, .. }: &Entry<'_>) -> Callback<MouseEvent> {
+        let step = step.filter(|_| self.name.is_empty());
+        self.dispatch.reform(move |_| {
+            Msg::from(step.map_or(PlaybackMsg::ToTime(start), |it| PlaybackMsg::ToStep(it + 1)))
+        })
+    }
+
+    /// Renders "What caused this?" for a failure, or for damage that lasts.
+    pub fn render_question(&self, entry: &Entry<'_>) -> Option<Html> {
+        let question = match entry.subject {
+            Subject::Failure(_) => Question::Failure,
+            Subject::Damage(_) if entry.end.is_none() => Question::Damage,
+            _ => return None,
+        };
+
+        // The question is about the latest failure, so an earlier one needs its own moment.
+        let latest = self.scene.failures.last().map(|(start, _)| *start);
+        let moment = entry.end.filter(|end| Some(*end) < latest);
+        let dispatch = self.dispatch.clone();
+        let ask = Callback::from(move |_: MouseEvent| {
+            if let Some(time) = moment {
+                dispatch.emit(PlaybackMsg::ToTime(time).into());
+            }
+            dispatch.emit(Msg::Panel(PanelMsg::SetDialog(Some(Dialog::Causes(question)))));
+        });
+        Some(MenuItem::new(Icon::Question, tr!("What caused this?")).into_button(ask))
+    }
+}
