@@ -14,13 +14,13 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 env:
-  RUST_VERSION: "1.95"
+  RUST_VERSION: "1.100"
 
 jobs:
   test:
     runs-on: ubuntu-latest
     # As root on Debian, the test command installs the browsers itself.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
@@ -61,7 +61,7 @@ jobs:
     if: github.event_name == 'push' && github.ref == 'refs/heads/main'
     needs: test
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     permissions:
       contents: read
       pages: write
@@ -94,7 +94,7 @@ jobs:
         include:
           # The program runs only where the C library is at least as new as the one that it was built with.
           - os: ubuntu-latest
-            container: rust:1.95-bullseye
+            container: rust:bullseye
           # Otherwise the program needs VCRUNTIME140.dll, which Windows does not include.
           - os: windows-latest
             rustflags: -C target-feature=+crt-static

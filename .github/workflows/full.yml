@@ -16,7 +16,7 @@ jobs:
         part: [labs, shared, docs, browser, accessibility, layout, lessons, challenges, generators, serve, install, archive]
     runs-on: ubuntu-latest
     # As root on Debian, the test command installs the browsers itself.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v6

@@ -200,7 +200,7 @@ mod tests {
         listed.extend(["cmi5.xml", "imsmanifest.xml", "tincan.xml"]);
         listed.sort_unstable();
         let zip = zip::ZipArchive::new(Cursor::new(sample_package().zip())).unwrap();
-        let mut there: Vec<&str> = zip.file_names().collect();
+        let mut there: Vec<_> = zip.file_names().map(Result::unwrap).collect();
         there.sort_unstable();
         assert_eq!(listed, there);
         assert!(document.descendants().any(|node| node.text() == Some("Raft & the <leader>")));

@@ -54,7 +54,7 @@ pub const REDIRECT_SCRIPT: &str = "stub.js";
 /// Writes all landing pages into the built site.
 pub fn write_landing_pages(dist: &Path, site: Option<&SiteUrl>) -> Result<()> {
     fs::write(dist.join(REDIRECT_SCRIPT), page::read_asset(REDIRECT_SCRIPT)?)?;
-    let fonts = render_options();
+    let fonts = preview_fonts();
     for lab in labs::ALL {
         let folder = dist.join(LANDING_PAGES_DIR).join(lab.id);
         fs::create_dir_all(&folder)?;
@@ -108,14 +108,18 @@ fn render_poster(session: &mut Session, title: &str) -> String {
     }
 }
 
-/// Returns rendering options with the fonts for previews.
-fn render_options() -> usvg::Options<'static> {
-    let mut options = usvg::Options::default();
-    let fonts = options.fontdb_mut();
+/// Returns the fonts for previews.
+fn preview_fonts() -> usvg::FontdbResolver {
+    let mut fonts = usvg::fontdb::Database::new();
     fonts.load_font_data(dejavu::sans_condensed::regular().to_vec());
     fonts.load_font_data(dejavu::sans_condensed::bold().to_vec());
     fonts.set_sans_serif_family("DejaVu Sans");
-    options
+    usvg::FontdbResolver::new(|| fonts)
+}
+
+fn parse_preview(preview: &str, font: &usvg::FontdbResolver) -> Result<usvg::Tree> {
+    let resolvers = usvg::Resolvers { font, ..usvg::Resolvers::default() };
+    Ok(usvg::Tree::from_str(preview, &usvg::Options::default(), &resolvers)?)
 }
 
 /// Returns a preview as SVG: the lab's title above its headline and stage at a key moment.
@@ -149,8 +153,8 @@ fn preview_slide(lab: &Lab) -> Result<Slide> {
     point.or(slides.last()).cloned().context("the scenario produced no slides")
 }
 
-fn render_png(preview: &str, fonts: &usvg::Options) -> Result<Vec<u8>> {
-    let tree = usvg::Tree::from_str(preview, fonts)?;
+fn render_png(preview: &str, fonts: &usvg::FontdbResolver) -> Result<Vec<u8>> {
+    let tree = parse_preview(preview, fonts)?;
     let mut picture =
         tiny_skia::Pixmap::new(PREVIEW_SIZE.0, PREVIEW_SIZE.1).context("invalid preview size")?;
     resvg::render(&tree, tiny_skia::Transform::default(), &mut picture.as_mut());
@@ -294,18 +298,18 @@ mod tests {
 
     #[test]
     fn lab_posters_and_previews_are_within_size_limits() {
-        let fonts = render_options();
+        let fonts = preview_fonts();
         for lab in labs::ALL {
             let poster = poster_svg(lab).unwrap();
             let packed = compress::brotli(poster.as_bytes(), compress::BEST, false).unwrap();
             assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
 
-            let preview = usvg::Tree::from_str(&preview_svg(lab).unwrap(), &fonts).unwrap();
+            let preview = parse_preview(&preview_svg(lab).unwrap(), &fonts).unwrap();
             let [_background, title, sentence, stage] = preview.root().children() else {
                 panic!("{}: a preview has two lines and a stage", lab.id);
             };
 
-            for part in [title, sentence, stage].map(usvg::Node::abs_bounding_box) {
+            for part in [title, sentence, stage].map(|it| it.abs_bounding_box().unwrap()) {
                 let fits =
                     part.right() <= PREVIEW_SIZE.0 as f32 && part.bottom() <= PREVIEW_SIZE.1 as f32;
                 assert!(fits && part.width() > 100.0, "{}: {part:?}", lab.id);

@@ -91,7 +91,7 @@ pub fn write_service_worker(dist: &Path) -> Result<()> {
 
 /// Renders a square SVG as a PNG.
 fn render_png(svg: &str, size: u32) -> Result<Vec<u8>> {
-    let tree = usvg::Tree::from_str(svg, &usvg::Options::default())?;
+    let tree = usvg::Tree::from_str(svg, &usvg::Options::default(), &usvg::Resolvers::default())?;
     let mut picture = tiny_skia::Pixmap::new(size, size).context("invalid icon size")?;
     let scale = size as f32 / tree.size().width();
     resvg::render(&tree, tiny_skia::Transform::from_scale(scale, scale), &mut picture.as_mut());

@@ -42,12 +42,12 @@ mod tests {
     #[test]
     fn a_patch_release_has_the_version_and_a_later_release_does_not() {
         let outputs = [
-            "rustc 1.95.0 (59807616e 2026-04-14)",
-            "rustc 1.95.1",
-            "rustc 1.96.0",
-            "rustc 1.950.0",
+            "rustc 1.100.1 (20ddd0171 2026-11-25)",
+            "rustc 1.100.0",
+            "rustc 1.101.0",
+            "rustc 1.1000.0",
         ];
-        assert_eq!(outputs.map(|it| has_version(it, "1.95")), [true, true, false, false]);
+        assert_eq!(outputs.map(|it| has_version(it, "1.100")), [true, true, false, false]);
     }
 
     #[test]

@@ -3,16 +3,16 @@
 //! The libraries are those of the whole page. With fewer packages, Cargo would choose other features for their
 //! dependencies, and compile the shared crates again.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use faultline_build::page::QUICK_LINK_FLAGS;
 use faultline_build::setup::{self, WASM_TARGET};
 use faultline_build::shell::{cargo_command, read_lines, repo_root, run, target_dir};
 use faultline_build::sources;
-use serde_json::Value;
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use crate::libraries::Libraries;
 
 /// Returns the id of the lab that `name` refers to: `raft`, `Raft`, `src/labs/raft/` or `faultline-raft`.
 pub fn resolve_lab_id(name: &str) -> Result<String> {
@@ -29,17 +29,14 @@ pub fn resolve_lab_id(name: &str) -> Result<String> {
 pub fn compile(lab: &str) -> Result<PathBuf> {
     setup::ensure_wasm_target()?;
     let libraries = compile_libraries(lab)?;
-    let library = |name: &str| {
-        let file = libraries.get(name).with_context(|| format!("{name} was not built"))?;
-        anyhow::Ok((format!("--extern={name}={file}"), modified(file.as_ref())))
-    };
-    let (ui, ui_modified) = library("faultline_ui")?;
-    let (own, own_modified) = library(&format!("faultline_{lab}"))?;
+    let own = format!("faultline_{lab}");
+    let names = ["faultline_ui", &own];
+    let files = [libraries.files(names[0])?, libraries.files(names[1])?].concat();
 
     let folder = target_dir().join("lab-page").join(lab);
     let wasm = folder.join("page.wasm");
     let guide = repo_root().join("docs/lessons.md");
-    if modified(&wasm) > ui_modified.max(own_modified).max(modified(&guide)) {
+    if modified(&wasm) > files.iter().chain([&guide]).filter_map(|it| modified(it)).max() {
         return Ok(wasm);
     }
 
@@ -51,30 +48,22 @@ pub fn compile(lab: &str) -> Result<PathBuf> {
     )?;
 
     let mut link = Command::new("rustc");
-    link.arg(main).args(["--edition=2024", "--target", WASM_TARGET, &ui, &own]);
+    link.arg(main).args(["--edition=2024", "--target", WASM_TARGET]);
     link.args(QUICK_LINK_FLAGS);
-    // The second folder has the procedural macros.
-    for platform in [WASM_TARGET, ""] {
-        link.arg("-L").arg(target_dir().join(platform).join("serve/deps"));
-    }
+    link.arg(libraries.argument(&names, &folder)?);
     run(link.arg("--out-dir").arg(folder))?;
     Ok(wasm)
 }
 
-/// Returns the file of each library, by the name of its crate. The lab need not be in the catalogue yet.
-fn compile_libraries(lab: &str) -> Result<BTreeMap<String, String>> {
+/// Compiles the libraries of the page. The lab need not be in the catalogue yet.
+fn compile_libraries(lab: &str) -> Result<Libraries> {
     let mut build = cargo_command();
     build.args(["build", "--lib", "-p", "faultline", "-p", &format!("faultline-{lab}")]);
     build.args(["--features=faultline/page", "--profile=serve", "--target", WASM_TARGET]);
 
-    let mut libraries = BTreeMap::new();
+    let mut libraries = Libraries::default();
     read_lines(build.arg("--message-format=json-render-diagnostics"), |line| {
-        let message: Value = line.parse().unwrap_or_default();
-        if let Some(name) = message["target"]["name"].as_str()
-            && let Some(file) = message["filenames"][0].as_str()
-        {
-            libraries.insert(name.into(), file.into());
-        }
+        libraries.read_message(&line.parse().unwrap_or_default());
     })?;
     Ok(libraries)
 }

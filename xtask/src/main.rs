@@ -8,6 +8,7 @@ mod check;
 mod compiler;
 mod full;
 mod lab_page;
+mod libraries;
 mod lints;
 mod serve;
 mod stages;

@@ -4,11 +4,12 @@ use anyhow::{Context, Result, anyhow};
 use faultline_build::setup;
 use faultline_build::shell::{cargo_command, read_lines, repo_root, run, target_dir};
 use serde_json::Value;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::compiler;
+use crate::libraries::Libraries;
 use crate::test_run::TestProgram;
 
 /// The packages that depend on all others. Every build includes them, because Cargo would otherwise choose other
@@ -19,8 +20,7 @@ const TOP_PACKAGES: [&str; 4] = ["faultline", "browser", "site", "xtask"];
 #[derive(Default)]
 pub struct TestBuild {
     pub tests: BTreeSet<TestProgram>,
-    /// The libraries, by the name of their crate.
-    libraries: BTreeMap<String, String>,
+    libraries: Libraries,
     warnings: BTreeSet<String>,
 }
 
@@ -79,10 +79,7 @@ impl TestBuild {
                     is_native: message["target"]["test"] == true,
                 });
             }
-            "compiler-artifact" if text("/target/kind/0") == "lib" => {
-                self.libraries.insert(name, text("/filenames/0").into());
-            }
-            _ => {}
+            _ => self.libraries.read_message(message),
         }
     }
 
@@ -90,10 +87,8 @@ impl TestBuild {
     fn lint_page_binary(&self) -> Result<()> {
         let mut clippy = Command::new("clippy-driver");
         clippy.args(["src/main.rs", "--edition=2024", "--emit=metadata", "-Dwarnings"]);
-        clippy.args(
-            ["faultline", "faultline_ui"].map(|it| format!("--extern={it}={}", self.libraries[it])),
-        );
-        clippy.arg("-L").arg(output_dir().join("deps")).arg("--out-dir").arg(output_dir());
+        clippy.arg(self.libraries.argument(&["faultline", "faultline_ui"], &output_dir())?);
+        clippy.arg("--out-dir").arg(output_dir());
         compiler::enforce(run(clippy.current_dir(repo_root())))
     }
 

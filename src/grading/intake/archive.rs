@@ -93,8 +93,9 @@ impl DocumentReader {
 /// Returns the name of an entry. Tries UTF-8 first, because macOS writes UTF-8 names without setting the ZIP format's
 /// UTF-8 flag.
 fn entry_path(archive: &mut Archive<'_>, index: usize) -> String {
-    archive.by_index_raw(index).map_or_else(
-        |_| format!("file {}", index + 1),
-        |entry| str::from_utf8(entry.name_raw()).unwrap_or(entry.name()).to_string(),
-    )
+    let name = archive.by_index_raw(index).ok().and_then(|entry| {
+        let unicode = str::from_utf8(entry.name_raw()).map(String::from);
+        unicode.or_else(|_| entry.name().map(String::from)).ok()
+    });
+    name.unwrap_or_else(|| format!("file {}", index + 1))
 }

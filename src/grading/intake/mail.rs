@@ -1,7 +1,7 @@
 //! Reads saved emails and mailboxes.
 
 use mail_parser::mailbox::mbox::MessageIterator;
-use mail_parser::{Message, MessageParser, MimeHeaders, PartType};
+use mail_parser::{Message, MessageParser, PartKind};
 
 use super::{Document, DocumentReader, DocumentSource, markup};
 use faultline_course::lesson::submission::text::has_submission;
@@ -41,15 +41,19 @@ impl DocumentReader {
         let mut text = String::new();
         let mut problem = None;
         let mut others = Vec::new();
-        for part in &mail.parts {
+        for part in mail.root().parts() {
             let attached = source.nested(part.attachment_name().unwrap_or("attachment"));
-            let mut inside = match &part.body {
-                PartType::Multipart(_) => continue,
-                PartType::Html(html) => source.single_document(Ok(markup::html_text(html))),
-                PartType::Text(text) if part.attachment_name().is_none() => {
-                    source.single_document(Ok(text.to_string()))
+            let mut inside = match (part.kind(), part.text()) {
+                (PartKind::Multipart, _) => continue,
+                (PartKind::Html, Some(html)) => {
+                    source.single_document(Ok(markup::html_text(&html)))
                 }
-                _ => self.read(&attached, part.contents()),
+                (_, Some(text)) if part.attachment_name().is_none() => {
+                    source.single_document(Ok(text.into()))
+                }
+                // An attached text has been converted from the charset that the email names.
+                (_, Some(text)) => self.read(&attached, text.as_bytes()),
+                (_, None) => self.read(&attached, &part.decoded()),
             };
 
             let is_single = inside.len() == 1;

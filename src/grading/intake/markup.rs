@@ -52,22 +52,22 @@ pub(crate) fn office_text(xml: &[u8]) -> Option<String> {
             Event::Start(tag)
                 if matches!(
                     tag.local_name().as_ref(),
-                    b"delText" | b"instrText" | b"tracked-changes"
+                    "delText" | "instrText" | "tracked-changes"
                 ) =>
             {
                 reader.read_to_end(tag.name()).ok()?;
             }
             Event::Empty(tag) => text.push_str(match tag.local_name().as_ref() {
-                b"br" | b"cr" | b"line-break" => "\n",
-                b"tab" | b"s" => " ",
-                b"noBreakHyphen" => "-",
+                "br" | "cr" | "line-break" => "\n",
+                "tab" | "s" => " ",
+                "noBreakHyphen" => "-",
                 _ => "",
             }),
-            Event::End(tag) if matches!(tag.local_name().as_ref(), b"p" | b"h") => text.push('\n'),
-            Event::Text(part) => text.push_str(&part.decode().ok()?),
+            Event::End(tag) if matches!(tag.local_name().as_ref(), "p" | "h") => text.push('\n'),
+            Event::Text(part) => text.push_str(&part),
             Event::GeneralRef(entity) => match entity.resolve_char_ref().ok()? {
                 Some(letter) => text.push(letter),
-                None => text.push_str(resolve_predefined_entity(&entity.decode().ok()?)?),
+                None => text.push_str(resolve_predefined_entity(&entity)?),
             },
             Event::Eof => return Some(text),
             _ => {}

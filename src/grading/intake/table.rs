@@ -45,7 +45,7 @@ impl Table {
             widths.iter().filter(|width| **width > 1).map(|&width| (percent(width), width)).max()
         };
 
-        let separator = [b'\t', b';', b','].into_iter().max_by_key(fit).unwrap_or(b',');
+        let separator = b"\t;,".iter().copied().max_by_key(fit).unwrap_or(b',');
         let mut table = Table { separator, rows: Vec::new(), lines: Vec::new() };
         let line_starts: Vec<(usize, usize)> = line_starts(file).collect();
         for row in rows(separator) {

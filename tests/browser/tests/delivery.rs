@@ -118,12 +118,15 @@ fn a_fresh_clone_serves_all_labs_and_then_one_from_the_same_build() {
     )));
     assert_one_lab_reloads_and_reports_failures(&clone);
 
-    let folder = clone.join("target/wasm32-unknown-unknown/serve/deps");
-    let files = faultline_build::page::file_names(&folder).unwrap();
-    let builds = |name| {
-        files.iter().filter(|file| file.starts_with(name) && file.ends_with(".rlib")).count()
+    // Cargo has a folder for each build of a package.
+    let folder = clone.join("target/wasm32-unknown-unknown/serve/build");
+    let builds = |package| {
+        let folders = fs::read_dir(folder.join(package)).unwrap().flatten();
+        let files =
+            folders.filter_map(|it| fs::read_dir(it.path().join("out")).ok()).flatten().flatten();
+        files.filter(|it| it.path().extension().is_some_and(|it| it == "rlib")).count()
     };
-    assert_eq!(["libfaultline_sim-", "libfaultline_ui-", "libyew-"].map(builds), [1, 1, 1]);
+    assert_eq!(["faultline-sim", "faultline-ui", "yew"].map(builds), [1, 1, 1]);
     fs::remove_dir_all(clone).unwrap();
 }
 

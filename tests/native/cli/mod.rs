@@ -271,8 +271,11 @@ fn slides_command_exports_a_zip_of_slides_or_a_single_svg() {
     );
     let file = std::fs::File::open(&zip).expect("it was written");
     let archive = zip::ZipArchive::new(file).expect("it is a zip");
-    let names: Vec<&str> = archive.file_names().collect();
-    assert!(names.contains(&"raft-01.svg") && names.contains(&"captions.txt"), "{names:?}");
+    let names: Vec<_> = archive.file_names().map(Result::unwrap).collect();
+    assert!(
+        names.contains(&"raft-01.svg".into()) && names.contains(&"captions.txt".into()),
+        "{names:?}"
+    );
 
     let output = run_faultline(&["slides", "-", &svg, "--at", "1s"], RAFT_SCRIPT);
     assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));

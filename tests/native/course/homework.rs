@@ -78,7 +78,7 @@ fn a_package_has_one_scorm_item_for_the_total_and_one_cmi5_unit_per_task() {
 
     let week = Lessons { title: "Week 1".into(), items: ["a", "b", "c"].map(item).into() };
     let mut zip = zip::ZipArchive::new(Cursor::new(week.zip(b"program"))).unwrap();
-    let mut names: Vec<String> = zip.file_names().map(String::from).collect();
+    let mut names: Vec<String> = zip.file_names().map(|it| it.unwrap().into()).collect();
     let mut file = |name: &str| {
         let mut text = String::new();
         zip.by_name(name).unwrap().read_to_string(&mut text).unwrap();

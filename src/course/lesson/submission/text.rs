@@ -460,7 +460,7 @@ impl Submission {
         let mut seal = Digest::default();
         for text in texts.into_iter().chain(self.done.iter().map(WorkEntry::to_string)) {
             let kept = text.bytes().filter(|it| it.is_ascii_alphanumeric() || b".|".contains(it));
-            kept.chain([b' ']).for_each(|it| seal.write_u8(it.to_ascii_lowercase()));
+            kept.chain(*b" ").for_each(|it| seal.write_u8(it.to_ascii_lowercase()));
         }
 
         let totals = [answers, goals, seeds].into_iter().flat_map(|it| [it.got, it.of]);

@@ -102,7 +102,7 @@ pub(crate) fn unseal(query: &[(String, String)]) -> (Query, Arrival) {
 fn checksum(query: &[(String, String)]) -> String {
     let mut hash: u32 = 0x811c_9dc5;
     for (name, value) in query.iter().filter(|(name, _)| !is_display_param(name)) {
-        for byte in name.bytes().chain([b'=']).chain(value.bytes()).chain([b'&']) {
+        for byte in [name, "=", value, "&"].into_iter().flat_map(str::bytes) {
             hash = (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
         }
     }
