@@ -39,7 +39,7 @@ fn unzip(zip: Vec<u8>) -> FilesByName {
         let mut file = zip.by_index(index).expect("it is there");
         let mut bytes = Vec::new();
         file.read_to_end(&mut bytes).expect("it is stored");
-        (file.name().to_owned(), bytes)
+        (file.name().unwrap().into_owned(), bytes)
     };
     (0..count).map(read).collect()
 }
