@@ -32,6 +32,11 @@ pub fn style_sheet(file: &Path) -> Result<String> {
     run_esbuild(esbuild_command()?.arg(file).arg(CSS_TARGET))
 }
 
+/// Returns a classic script, minified. Its global names stay.
+pub fn classic_script(file: &Path) -> Result<String> {
+    run_esbuild(esbuild_command()?.arg(file))
+}
+
 /// Minifies a JavaScript module in place. Its imports and exports keep their names.
 pub fn minify(file: &Path) -> Result<()> {
     let minified = run_esbuild(esbuild_command()?.arg(file).arg("--format=esm"))?;

@@ -34,7 +34,8 @@ pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
 /// Compresses with XZ, for the decompressor in `faultline.html`.
 pub fn xz(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut options = XzOptions::with_preset(9);
-    options.lzma_options.dict_size = 4 << 20;
+    // The labs repeat each other throughout the program. The browser needs this much memory while it unpacks.
+    options.lzma_options.dict_size = 16 << 20;
     // WebAssembly and text have no alignment, so the previous byte predicts more than the position does.
     options.lzma_options.pb = 0;
     options.lzma_options.lc = 4;

@@ -111,7 +111,7 @@ fn inline_program(wasm: &Path) -> Result<String> {
         .generate(&out)
         .with_context(|| format!("wasm-bindgen could not read {}", wasm.display()))?;
 
-    let script = fs::read_to_string(out.join(BINARY_NAME).with_extension("js"))?;
+    let script = esbuild::classic_script(&out.join(BINARY_NAME).with_extension("js"))?;
     let unpacker = fs::read_to_string(
         npm::dependency_dir("xz-decompress")?.join("dist/package/xz-decompress.min.js"),
     )?;
