@@ -24,6 +24,8 @@ pub struct Cache {
     merges_misses: bool,
     /// The step of the latest flush, until a call times out.
     flushed_in: Option<StepIndex>,
+    /// How many more keys must be stored until the cache is half full after a flush.
+    keys_to_refill: usize,
     /// The misses that wait for the call of an earlier miss.
     pub merged: MergedMisses,
 }
@@ -54,6 +56,7 @@ impl Cache {
             last_hit_age: Span::ZERO,
             merges_misses,
             flushed_in: None,
+            keys_to_refill: 0,
             merged: MergedMisses::default(),
         }
     }
@@ -64,6 +67,7 @@ impl Cache {
         self.merges_misses = values.has_keyword("misses", "merged");
         if values.count("keys") != self.stored_at.len() as u64 {
             self.stored_at = Cache::new(values, false).stored_at;
+            self.keys_to_refill = 0;
             self.merged.call_by_key = BTreeMap::default();
         }
     }
@@ -111,7 +115,9 @@ impl Cache {
     ) {
         if call.outcome == Outcome::Good {
             let key = self.key(call.request.item);
-            self.stored_at[key] = Some(cx.now().0 as i64);
+            if self.stored_at[key].replace(cx.now().0 as i64).is_none() {
+                self.keys_to_refill = self.keys_to_refill.saturating_sub(1);
+            }
         } else if call.outcome == Outcome::TimedOut
             && let Some(flush) = self.flushed_in.take()
         {
@@ -151,6 +157,12 @@ impl Cache {
     pub fn flush(&mut self, step: StepIndex) {
         self.flushed_in = Some(step);
         self.stored_at.fill(None);
+        self.keys_to_refill = self.stored_at.len().div_ceil(2);
+    }
+
+    /// Returns whether most keys have been missing since a flush.
+    pub fn is_cold(&self) -> bool {
+        self.keys_to_refill > 0
     }
 
     /// Returns the number of fresh entries, and the number of keys.

@@ -411,6 +411,14 @@ impl Spec<Node> for SystemSpec {
         self.nodes.iter().any(|node| node.has_stale_job).then(|| phrase!("jobs are piling up"))
     }
 
+    fn latent_error(&self, world: &World<Node>) -> Option<Phrase> {
+        let is_cold = |node: &Node| matches!(&node.role, Role::Cache(cache) if cache.is_cold());
+        world
+            .living()
+            .any(|(_, node)| is_cold(node))
+            .then(|| phrase!("a cache has lost most of its entries"))
+    }
+
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         log.set_goal_window(GOAL_WINDOW);
         log.report(self.service(world));
