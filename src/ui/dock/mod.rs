@@ -73,10 +73,11 @@ pub fn Dock(props: &DockProps) -> Html {
     // While the pointer rests on a suggestion, only an action changes the suggestions. A touch leaves `:hover` behind.
     let shown = use_mut_ref(|| props.clone());
     let can_hover = use_mut_ref(|| false);
+    // After an action, the pointer is only where it was left, and aims at nothing until it moves.
+    *can_hover.borrow_mut() &= shown.borrow().past_actions == props.past_actions;
     let is_kept = props.is_playing
         && *can_hover.borrow()
         && !props.is_task
-        && shown.borrow().past_actions == props.past_actions
         && browser::query_selector(".dock .offered:hover").is_some();
 
     let mut props = props.clone();
@@ -87,7 +88,7 @@ pub fn Dock(props: &DockProps) -> Html {
 
     *shown.borrow_mut() = props.clone();
     let props = &props;
-    let onpointerover =
+    let onpointermove =
         move |event: PointerEvent| *can_hover.borrow_mut() = event.pointer_type() != "touch";
     let (mode, content) = match (&props.groups, &props.verbs) {
         (Some(groups), _) => ("busy", partition::partition_editor(props, groups)),
@@ -119,7 +120,7 @@ pub fn Dock(props: &DockProps) -> Html {
             data-stage=""
             role="group"
             aria-label={tr!("Actions")}
-            {onpointerover}
+            {onpointermove}
         >
             { content }
             if mode == "busy" && props.has_left_story && props.groups.is_none() { { props.story_button() } }
