@@ -29,6 +29,8 @@ pub struct Bar<'a> {
     pub right: f64,
     /// Where the last entry begins.
     last_left: f64,
+    /// The index and the width of the longest entry.
+    longest: (usize, f64),
     /// The row within the lane of faults.
     pub row: usize,
     /// The words, if any fit.
@@ -47,12 +49,10 @@ pub struct Label {
 }
 
 impl<'a> Bar<'a> {
-    /// Returns the entry that stands for all: the ongoing or else the longest one, with the period of the whole bar.
+    /// Returns the entry that stands for all: the longest one, with the period of the whole bar.
     pub fn summary(&self) -> Entry<'a> {
-        let length = |it: &&Entry<'a>| it.end.map_or(u64::MAX, |end| end.since(it.start).us());
-        let chief = self.entries.iter().rev().max_by_key(length).expect("a bar has an entry");
         let end = self.entries.iter().try_fold(Time::ZERO, |last, it| Some(last.max(it.end?)));
-        Entry { subject: chief.subject, end, ..self.entries[0] }
+        Entry { subject: self.entries[self.longest.0].subject, end, ..self.entries[0] }
     }
 
     /// Returns what the first entry stands for.
@@ -73,6 +73,9 @@ impl<'a> Bar<'a> {
     fn absorb(&mut self, other: Bar<'a>) {
         self.right = self.right.max(other.right);
         self.last_left = other.left;
+        if other.longest.1 > self.longest.1 {
+            self.longest = (self.entries.len(), other.longest.1);
+        }
         self.entries.extend(other.entries);
     }
 
@@ -100,7 +103,15 @@ pub fn place<'a>(lanes: &Lanes<'a>, scale: TimeScale, width: f64) -> Vec<Bar<'a>
         let right = x(end).max(left + BAR_WIDTH_MIN);
         add(
             &mut bars,
-            Bar { entries: vec![entry], left, right, last_left: left, row: 0, label: None },
+            Bar {
+                entries: vec![entry],
+                left,
+                right,
+                last_left: left,
+                longest: (0, x(end) - left),
+                row: 0,
+                label: None,
+            },
         );
     }
 
@@ -160,29 +171,24 @@ fn add<'a>(bars: &mut Vec<Bar<'a>>, mut bar: Bar<'a>) {
 fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], width: f64) -> Option<Label> {
     let summary = bar.summary();
     let lane = summary.subject.lane();
-    let has_room_after = lane == Lane::Fault || summary.end.is_none();
-    if summary.subject.mark().is_some() || !has_room_after && bar.right - bar.left < BADGE_WIDTH {
+    if summary.subject.mark().is_some() {
         return None;
     }
 
-    // Damage lies beneath the failures, and covers nothing.
-    let is_obstacle = |it: &&Bar<'_>| {
-        it.subject().lane() == lane
-            && it.row == bar.row
-            && !matches!(it.subject(), Subject::Damage(_))
-            && !std::ptr::eq(*it, bar)
-    };
-    let obstacles: Vec<(f64, f64)> = all
-        .iter()
-        .filter(is_obstacle)
-        .map(|it| match it.subject() {
-            Subject::Recovery => (it.left, it.left + BADGE_WIDTH - LABEL_PADDING / 2.0),
-            subject if subject.mark().is_some() => {
-                (it.left - BADGE_WIDTH / 3.0, it.left + BADGE_WIDTH / 3.0)
-            }
-            _ => (it.left, it.right),
-        })
-        .collect();
+    let is_neighbour =
+        |it: &&Bar<'_>| it.subject().lane() == lane && it.row == bar.row && !std::ptr::eq(*it, bar);
+    let neighbours = all.iter().filter(is_neighbour);
+    let shapes = neighbours.clone().filter_map(|it| match it.subject() {
+        // Damage lies beneath the failures, and covers nothing.
+        Subject::Damage(_) => None,
+        Subject::Recovery => Some((it.left, it.left + BADGE_WIDTH - LABEL_PADDING / 2.0)),
+        subject if subject.mark().is_some() => {
+            Some((it.left - BADGE_WIDTH / 3.0, it.left + BADGE_WIDTH / 3.0))
+        }
+        _ => Some((it.left, it.reach())),
+    });
+    let words = neighbours.filter_map(|it| it.label.as_ref()).map(|it| (it.left, it.right));
+    let obstacles: Vec<(f64, f64)> = shapes.chain(words).collect();
 
     let first_gap = |from: f64, to: f64, needed: f64| {
         let starts = obstacles.iter().map(|it| it.1).filter(|it| *it > from);
@@ -193,28 +199,47 @@ fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], width: f64) 
     };
 
     // Each fault of a merged bar keeps its number, so the words follow the last one.
-    let count = bar.entries.len();
-    let (left, mut labels) = match lane {
-        Lane::Fault if count > 1 => {
-            (bar.last_left, vec![trn!(count, "{count} fault", "{count} faults")])
-        }
-        _ => (bar.left, lanes.labels(&summary)),
+    let left = if lane == Lane::Fault { bar.last_left } else { bar.left };
+    let start = left + (bar.badge_width() - LABEL_PADDING / 2.0).max(0.0);
+    let after = bar.right.max(start);
+    let inside = |needed| first_gap(start, bar.right, needed);
+    // Words after a bar may skip its mark, but no other bar.
+    let outside = |needed| {
+        let is_next = |it: &Bar<'_>, left| {
+            it.subject().mark().is_none() && (after - BAR_WIDTH_MIN..left).contains(&it.left)
+        };
+        let is_adjacent = |left: &f64| {
+            *left < after + BADGE_WIDTH
+                && !all.iter().filter(is_neighbour).any(|it| is_next(it, *left))
+        };
+        first_gap(after, width, needed).filter(is_adjacent)
     };
+    inside(BADGE_WIDTH).or_else(|| outside(BADGE_WIDTH))?;
+
+    let is_over = matches!(summary.subject, Subject::Failure(_)) && summary.end.is_some();
+    let texts = candidate_labels(lanes, bar);
+    texts.iter().enumerate().find_map(|(index, text)| {
+        let needed = text_metrics::width(text, LABEL_SIZE, true) + LABEL_PADDING;
+        // After its tick, a failure has only its duration: a sentence there would seem to describe the later time.
+        let may_follow = !is_over || index + 1 == texts.len();
+        let left = inside(needed).or_else(|| outside(needed).filter(|_| may_follow))?;
+        Some(Label { text: text.clone(), left, right: left + needed })
+    })
+}
+
+/// Returns the words that a bar may have, longest first.
+fn candidate_labels(lanes: &Lanes<'_>, bar: &Bar<'_>) -> Vec<String> {
+    let count = bar.entries.len();
+    let mut labels = match bar.subject() {
+        Subject::Fault(_) if count > 1 => vec![trn!(count, "{count} fault", "{count} faults")],
+        _ => lanes.labels(&bar.summary()),
+    };
+
     if let [text] = &labels[..] {
         let cuts = SHORTENED_LENGTHS.iter().filter_map(|it| text.char_indices().nth(*it));
         let shortened: Vec<_> =
             cuts.map(|(end, _)| format!("{}…", text[..end].trim_end())).collect();
         labels.extend(shortened);
     }
-
-    let start = left + (bar.badge_width() - LABEL_PADDING / 2.0).max(0.0);
-    let after = bar.right.max(start);
-    labels.into_iter().find_map(|text| {
-        let needed = text_metrics::width(&text, LABEL_SIZE, true) + LABEL_PADDING;
-        let outside = || {
-            first_gap(after, width, needed).filter(|it| has_room_after && *it < after + BADGE_WIDTH)
-        };
-        let left = first_gap(start, bar.right, needed).or_else(outside)?;
-        Some(Label { text, left, right: left + needed })
-    })
+    labels
 }

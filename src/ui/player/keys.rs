@@ -25,8 +25,8 @@ const LAB_REGIONS: [&str; 6] = [
     "#region-stage",
     "#region-side",
     "#region-diagram",
-    "#region-strip",
     "#region-transport",
+    "#region-strip",
     "#region-script",
 ];
 const COMPARISON_REGIONS: [&str; 8] = [

@@ -43,7 +43,7 @@ pub fn render_still_lamps(lamp: impl Fn(Lane) -> (bool, String)) -> Html {
         let (is_lit, words) = lamp(lane);
         html! {
             <li class={classes!("lamp", is_lit.then_some("lit"))} data-lane={lane.id()}>
-                { render_face(lane, words) }<span class="unseen">{ state_word(is_lit) }</span>
+                { render_face(lane) }{ " " }<small>{ words }</small><span class="unseen">{ state_word(is_lit) }</span>
             </li>
         }
     };
@@ -60,11 +60,11 @@ fn state_word(is_lit: bool) -> &'static str {
     if is_lit { tr!("lamp" => "lit") } else { tr!("lamp" => "dark") }
 }
 
-fn render_face(lane: Lane, words: String) -> Html {
+fn render_face(lane: Lane) -> Html {
     html! {
         <>
             <span class="sign">{ Icon::for_fault_stage(lane.stage()).html() }</span>
-            <b>{ lane.title() }</b>{ " " }<small>{ words }</small>
+            <b>{ lane.title() }</b>
         </>
     }
 }
@@ -82,9 +82,10 @@ fn render_lamp(run: &RunLanes, lane: Lane) -> Html {
     html! {
         <div class={classes!("lamp", is_lit.then_some("lit"), has_damage.then_some("damaged"))} data-lane={lane.id()}>
             <Menu class="up" button={Classes::new()} name={AttrValue::from(with_run_name(&run.name, &name))}
-                label={render_face(lane, words)}>
+                label={render_face(lane)}>
                 <LaneList run={run.clone()} {lane} />
             </Menu>
+            <small aria-hidden="true">{ words }</small>
         </div>
     }
 }

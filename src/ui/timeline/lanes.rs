@@ -105,7 +105,7 @@ impl RunLanes {
                 if let Some(stage) = entry.subject.mark() {
                     <span class="sign">{ Icon::for_fault_stage(stage).html() }</span>
                 }
-                if let Subject::Fault(fault) = bar.subject() { { render_fault_number(fault) } }
+                if let Subject::Fault(fault) = bar.subject() { { render_fault_number(fault) }{ " " } }
                 if let Some(label) = &bar.label {
                     <span
                         class={classes!("words", (label.right > bar.right).then_some("outside"))}
@@ -130,6 +130,14 @@ impl RunLanes {
         };
         let reading = join_sentences(&[&description, &period]);
         let name = tr!("{label}: {value}", label = entry.subject.lane().title(), value = reading);
+
+        // Voice control needs the visible words in the name.
+        let number = match bar.subject() {
+            Subject::Fault(fault) => fault.number.map(|it| it.to_string()),
+            _ => None,
+        };
+        let visible = number.iter().chain(bar.label.as_ref().map(|it| &it.text));
+        let name = visible.fold(name, |name, words| format!("{name} {words}"));
 
         let go = MenuItem::new(Icon::Arrow, tr!("Go to {time}", time = format_clock(entry.start)));
         html! {

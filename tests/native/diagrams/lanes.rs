@@ -60,6 +60,10 @@ fn an_overload_is_a_fault_and_a_harmless_rise_is_not() {
     let session =
         session_at("shed rate=30; 1s set rate 400; 3s set rate 600; 5s set rate 40", 9_000);
     assert_eq!(periods(&session, "fault"), [(1_000, Some(3_000)), (3_000, Some(5_000))]);
+
+    // The second overload begins while users still suffer from the first.
+    let run = "shed policy=none rate=30; 1s set rate 500; 4s set rate 30; 5s set rate 500";
+    assert_eq!(periods(&session_at(run, 6_000), "fault"), [(1_000, Some(4_000)), (5_000, None)]);
 }
 
 #[test]
@@ -68,6 +72,14 @@ fn lost_writes_stay_visible_after_the_network_heals() {
     let damage = periods(&session_at(run, 20_000), "damage");
     assert!(matches!(damage[..], [(2_000..=9_000, None)]), "{damage:?}");
     assert_eq!(lamps(run, 20_000), []);
+
+    // While both bars are short, their words compete for the room after the playhead.
+    with_lanes(&session_at(run, 3_000), |lanes| {
+        let bars = place(&lanes, TimeScale { from: Time::ZERO, to: Time(20_000_000) }, 1_000.0);
+        let labelled =
+            bars.iter().filter(|it| it.subject().lane() == Lane::Failure && it.label.is_some());
+        assert_eq!(labelled.map(|it| it.subject().id()).collect::<Vec<_>>(), ["failure"]);
+    });
 }
 
 #[test]
@@ -79,6 +91,16 @@ fn a_wrong_bit_and_leaked_memory_are_errors_before_they_have_an_effect() {
         let lit = lamps(run, 3_000);
         assert!(lit.contains(&Lane::Error) && !lit.contains(&Lane::Failure), "{run}: {lit:?}");
     }
+}
+
+#[test]
+fn the_words_of_a_fault_do_not_cover_the_restart_that_ends_it() {
+    let run = "retry; 1s fault d1 failing 100%; 3s crash d1; +0ms restart d1";
+    with_lanes(&session_at(run, 4_000), |lanes| {
+        let mut bars = place(&lanes, TimeScale { from: Time::ZERO, to: Time(20_000_000) }, 1_000.0);
+        bars.retain(|it| it.subject().lane() == Lane::Fault);
+        assert!(bars[0].reach() <= bars[1].left, "{bars:?}");
+    });
 }
 
 #[test]

@@ -9,6 +9,10 @@ use crate::explain::names::words::{format_percent, format_span, timer_name};
 
 /// Describes inputs that were applied together: "n4 crashed", "3 links cut".
 pub(crate) fn describe(lab: &Lab, inputs: &[&Input]) -> String {
+    if let [Input::Crash(node), Input::Restart(_)] = inputs {
+        return note_with_names(lab, &tr!("{node} restarted"));
+    }
+
     let are_links = |one: &&Input, next: &&Input| {
         matches!(
             (one, next),

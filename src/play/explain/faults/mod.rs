@@ -62,7 +62,18 @@ impl Fault {
                 Some((it.input.clone(), *end))
             });
 
-            let (inputs, ends): (Vec<Input>, Vec<Option<Time>>) = parts.unzip();
+            let (mut inputs, ends): (Vec<Input>, Vec<Option<Time>>) = parts.unzip();
+            // A button that restarts a running node must not read as a crash.
+            if let [Input::Crash(node)] = inputs[..] {
+                inputs.extend(
+                    press
+                        .inputs
+                        .iter()
+                        .map(|it| it.input.clone())
+                        .filter(|it| *it == Input::Restart(node)),
+                );
+            }
+
             if !inputs.is_empty() {
                 faults.push(Fault {
                     number: Some(faults.len() + 1),
@@ -155,32 +166,39 @@ fn setting_changes(
     is_blamed: impl Fn(StepIndex) -> bool,
 ) -> BTreeMap<StepIndex, Change> {
     let mut changes: BTreeMap<StepIndex, Change> = BTreeMap::new();
-    // For each setting: the step and the value of its latest change, and the blamed value that it has not left since.
-    let mut latest: BTreeMap<&String, (StepIndex, u64, Option<u64>)> = BTreeMap::new();
+    let mut latest: BTreeMap<&String, (StepIndex, u64)> = BTreeMap::new();
+    let mut blamed_values: BTreeMap<&String, u64> = BTreeMap::new();
     let inputs = presses.all().iter().flat_map(|press| &press.inputs);
     for recorded in inputs.take_while(|it| it.step < scene.next_step) {
         let Input::Set(name, value) = &recorded.input else { continue };
-        if latest.get(name).is_some_and(|(_, current, _)| current == value) {
+        if latest.get(name).is_some_and(|(_, current)| current == value) {
             continue;
         }
 
-        let previous = latest.remove(name);
-        if let Some(change) = previous.and_then(|(step, ..)| changes.get_mut(&step)) {
-            change.ended = Some(recorded.time);
+        // The ledger cannot tell the harm of a change from that of the fault or the failure that it continues.
+        let mut failures = scene.observations.failures.iter();
+        let mut continues = failures
+            .any(|it| it.start < recorded.time && it.end.is_none_or(|end| recorded.time < end));
+        if let Some((step, _)) = latest.remove(name)
+            && let Some(previous) = changes.get_mut(&step)
+        {
+            previous.ended = Some(recorded.time);
+            continues |= previous.aggravates || is_blamed(step);
         }
 
         let original = setup.param(name);
         if *value != original {
             let is_number =
                 setup.lab().params.iter().any(|it| it.name == name && it.choices.is_empty());
-            let is_beyond = |blamed: &u64| {
-                is_number && (original.min(*value)..=original.max(*value)).contains(blamed)
-            };
-            let inherited = previous.and_then(|(.., blamed)| blamed).filter(is_beyond);
-
-            changes.insert(recorded.step, Change { ended: None, aggravates: inherited.is_some() });
-            let blamed = inherited.or(is_blamed(recorded.step).then_some(*value));
-            latest.insert(name, (recorded.step, *value, blamed));
+            let passed = original.min(*value)..=original.max(*value);
+            let aggravates = is_number
+                && continues
+                && blamed_values.get(name).is_some_and(|it| passed.contains(it));
+            changes.insert(recorded.step, Change { ended: None, aggravates });
+            latest.insert(name, (recorded.step, *value));
+            if is_blamed(recorded.step) && !aggravates {
+                blamed_values.insert(name, *value);
+            }
         }
     }
     changes

@@ -293,17 +293,13 @@ fn pages_need_no_horizontal_scrolling_at_320_pixels_wide() {
 }
 
 #[test]
-fn action_bar_keeps_focus_when_the_focused_button_disappears() {
+fn a_verb_passes_the_focus_to_its_repair() {
     let page = Page::open("#/lab/raft?seed=1");
     focus_stage(&page);
     page.press_key("2");
     page.tab_to("Cut off n2");
     page.press_key("Enter");
-    page.wait_until(
-        "the focus to return to the dock's first action",
-        "document.activeElement === document.querySelector('[data-dock] button:not(:disabled, .done)')",
-    );
-    assert_eq!(page.focused_control().unwrap().name, "Kill n2");
+    page.wait_until("its repair", "document.activeElement.ariaLabel === 'Reconnect n2'");
 
     page.tab_to("Pause n2");
     page.press_key("Enter");

@@ -48,7 +48,7 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
         page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }));
         page.wait_until("the sheet", "!!document.querySelector('.paper-foot .qr')");
 
-        let parts = ["stories", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
+        let parts = ["lamps", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
         let classes: Vec<String> = parts.iter().map(|part| format!(".{part}")).collect();
         let classes: Vec<&str> = classes.iter().map(String::as_str).collect();
         let mut there = visible_classes(&page, &classes);

@@ -107,7 +107,7 @@ fn nothing_overlaps_and_the_picture_stays_in_place_during_a_story() {
 }
 
 #[test]
-fn a_short_window_hides_the_timeline_until_explore() {
+fn a_short_window_keeps_only_the_lamps_until_explore() {
     let page = Page::blank();
     page.set_viewport_size(1366, 650);
     page.goto("#/lab/breaker?stop=6");
@@ -177,10 +177,7 @@ fn a_small_projector_gives_most_of_its_height_to_the_picture() {
     page.goto("#/lab/breaker?seed=1&theme=projector");
     let edges = |css: &str| format!("document.querySelector('{css}').getBoundingClientRect()");
     page.wait_until("a large picture", &format!("{}.height > 0.55 * innerHeight", edges(".stage")));
-    assert_eq!(
-        page.eval(&format!("{}.right <= {}.left", edges(".transport"), edges(".lamps"))),
-        true
-    );
+    assert_eq!(page.eval(&format!("{}.bottom <= {}.top", edges(".stage"), edges(".lamps"))), true);
 }
 
 #[test]

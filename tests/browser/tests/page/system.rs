@@ -112,7 +112,7 @@ fn typed_lines_with_a_mistake_stay_when_a_control_changes_the_design() {
     page.set_value("Design as text", &typed);
     page.wait_for_text("The picture still shows the last valid design.");
 
-    page.set_value("Load…", "3");
+    page.set_value("slider:Load", "3");
     page.wait_until("the new load", &format!("{text} !== {typed:?}"));
     assert!(page.eval(text).as_str().unwrap().contains("servise mine"));
 }

@@ -85,13 +85,20 @@ fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
 }
 
 #[test]
-fn a_group_is_named_after_its_fault_and_arrow_keys_reach_its_other_actions() {
+fn simultaneous_actions_have_a_row_each_and_arrow_keys_reach_both() {
     let page = Page::open(crate::RAFT_AFTER_ELECTION);
     page.choose_menu_item("Playhead…", "Add an action at…");
     page.set_value("Do", "command c1 put x 1");
     page.click("Add");
     page.kill(4);
-    page.tab_to("Kill n4 at…");
-    page.press_key("ArrowLeft");
-    page.wait_until("the write", "document.activeElement.matches('.marker.neutral')");
+    assert_eq!(
+        page.eval(
+            "new Set([...document.querySelectorAll('.markers > li')].map(it => it.offsetTop)).size"
+        ),
+        2
+    );
+
+    page.tab_to("c1 writes…");
+    page.press_key("ArrowRight");
+    page.wait_until("the crash", "document.activeElement.matches('.handle .marker')");
 }

@@ -143,7 +143,7 @@ fn the_legend_explains_the_stages_of_a_fault() {
 #[test]
 fn the_lanes_show_a_false_alarm_without_an_injected_fault() {
     let page = Page::open("#/lab/heartbeat?seed=1&threshold=1&loss_percent=20&at=2000");
-    page.wait_for_control("Error: False alarm…");
+    page.wait_until("a crossed eye", "document.querySelector('.bars [data-subject=false-alarm]')");
 }
 
 #[test]

@@ -160,7 +160,7 @@ const ACTION_CASES: &[ActionCase] = &[
         keys: &["4", "p", "5", "p", "3", "p", "p", "p", "7", "p", "Shift+P"],
     },
     ActionCase {
-        script_prefix: "cut n5 n4",
+        script_prefix: "cut c2 n4",
         taps: &["Split the network", "Leader cannot receive", "Apply partition"],
         keys: &["1", "p", "go:Leader cannot receive", "Enter", "Shift+P"],
     },

@@ -3,7 +3,7 @@
 use browser::Page;
 
 fn wait_for_move(page: &Page, number: u32) {
-    let label = "document.querySelector('.move-band .playhead .time')?.textContent";
+    let label = "document.querySelector('.move-track .playhead .time')?.textContent";
     page.wait_until("the move is shown", &format!("{label}?.endsWith(' {number}') === true"));
 }
 
@@ -33,7 +33,7 @@ fn a_leader_is_elected_move_by_move() {
     page.click("Play");
     wait_for_move(&page, 4);
     page.click("Automatic network");
-    page.wait_until("the timeline shows time", "!document.querySelector('.move-band')");
+    page.wait_until("the timeline shows time", "!document.querySelector('.move-track')");
 }
 
 #[test]
