@@ -2,7 +2,7 @@
 
 use faultline_picture::text_metrics;
 use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
-use faultline_sim::{Time, trn};
+use faultline_sim::Time;
 
 use crate::timeline::TimeScale;
 
@@ -13,6 +13,8 @@ pub const BADGE_WIDTH: f64 = 24.0;
 /// Two bars merge if the gap between them and one of them are both narrower than this.
 const DISTINCT_WIDTH: f64 = 6.0;
 const BAR_WIDTH_MIN: f64 = 3.0;
+/// A merged bar has the words of its longest entry if that fills this share of it.
+const DOMINANT_SHARE: f64 = 0.8;
 const LABEL_SIZE: f64 = 12.0;
 /// The numbers of characters to which a label is cut if it does not fit.
 const SHORTENED_LENGTHS: [usize; 3] = [32, 20, 11];
@@ -51,8 +53,9 @@ pub struct Label {
 impl<'a> Bar<'a> {
     /// Returns the entry that stands for all: the longest one, with the period of the whole bar.
     pub fn summary(&self) -> Entry<'a> {
+        let count = self.entries.iter().map(|it| it.count).sum();
         let end = self.entries.iter().try_fold(Time::ZERO, |last, it| Some(last.max(it.end?)));
-        Entry { subject: self.entries[self.longest.0].subject, end, ..self.entries[0] }
+        Entry { subject: self.entries[self.longest.0].subject, end, count, ..self.entries[0] }
     }
 
     /// Returns what the first entry stands for.
@@ -129,7 +132,11 @@ pub fn place<'a>(lanes: &Lanes<'a>, scale: TimeScale, width: f64) -> Vec<Bar<'a>
     });
 
     for index in 0..bars.len() {
-        bars[index].label = fitting_label(lanes, &bars[index], &bars, width);
+        // Words beyond the playhead would seem to describe the present.
+        let summary = bars[index].summary();
+        let is_past = summary.end.is_some() && summary.subject.lane() != Lane::Fault;
+        let limit = if is_past { x(lanes.scene.time) } else { width };
+        bars[index].label = fitting_label(lanes, &bars[index], &bars, limit);
     }
     bars
 }
@@ -167,8 +174,8 @@ fn add<'a>(bars: &mut Vec<Bar<'a>>, mut bar: Bar<'a>) {
     }
 }
 
-/// Returns the longest label that fits into the bar, between the marks on it, or else after the bar.
-fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], width: f64) -> Option<Label> {
+/// Returns the longest label that fits into the bar, between the marks on it, or else after the bar up to `limit`.
+fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], limit: f64) -> Option<Label> {
     let summary = bar.summary();
     let lane = summary.subject.lane();
     if summary.subject.mark().is_some() {
@@ -212,7 +219,7 @@ fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], width: f64) 
             *left < after + BADGE_WIDTH
                 && !all.iter().filter(is_neighbour).any(|it| is_next(it, *left))
         };
-        first_gap(after, width, needed).filter(is_adjacent)
+        first_gap(after, limit, needed).filter(is_adjacent)
     };
     inside(BADGE_WIDTH).or_else(|| outside(BADGE_WIDTH))?;
 
@@ -229,11 +236,10 @@ fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], width: f64) 
 
 /// Returns the words that a bar may have, longest first.
 fn candidate_labels(lanes: &Lanes<'_>, bar: &Bar<'_>) -> Vec<String> {
-    let count = bar.entries.len();
-    let mut labels = match bar.subject() {
-        Subject::Fault(_) if count > 1 => vec![trn!(count, "{count} fault", "{count} faults")],
-        _ => lanes.labels(&bar.summary()),
-    };
+    let (index, width) = bar.longest;
+    let is_dominant =
+        bar.subject().lane() != Lane::Fault && width >= DOMINANT_SHARE * (bar.right - bar.left);
+    let mut labels = lanes.labels(&if is_dominant { bar.entries[index] } else { bar.summary() });
 
     if let [text] = &labels[..] {
         let cuts = SHORTENED_LENGTHS.iter().filter_map(|it| text.char_indices().nth(*it));

@@ -41,8 +41,21 @@ pub struct Harm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Periods<T> {
     spans: Rc<Vec<(Time, Time)>>,
-    details: Rc<Vec<(Option<StepIndex>, Rc<T>)>>,
+    details: Rc<Vec<Detail<T>>>,
     is_ongoing: bool,
+}
+
+#[derive(Debug, PartialEq)]
+struct Detail<T> {
+    step: Option<StepIndex>,
+    count: usize,
+    value: Rc<T>,
+}
+
+impl<T> Clone for Detail<T> {
+    fn clone(&self) -> Detail<T> {
+        Detail { value: Rc::clone(&self.value), ..*self }
+    }
 }
 
 /// One of [`Periods`].
@@ -54,6 +67,8 @@ pub struct Period<'a, T> {
     pub step: Option<StepIndex>,
     /// When it ended.
     pub end: Option<Time>,
+    /// The number of periods that were merged into this one, itself included.
+    pub count: usize,
     /// What was true.
     pub detail: &'a T,
 }
@@ -69,9 +84,9 @@ impl<T> Periods<T> {
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = Period<'_, T>> {
         (0..self.spans.len()).map(|index| {
             let (start, end) = self.spans[index];
-            let (step, detail) = &self.details[index];
+            let Detail { step, count, ref value } = self.details[index];
             let has_ended = !self.is_ongoing || index + 1 < self.spans.len();
-            Period { start, step: *step, end: has_ended.then_some(end), detail: &**detail }
+            Period { start, step, end: has_ended.then_some(end), count, detail: &**value }
         })
     }
 
@@ -82,7 +97,7 @@ impl<T> Periods<T> {
 
     /// Returns the detail of the ongoing period, if there is one.
     pub fn ongoing(&self) -> Option<&T> {
-        self.details.last().filter(|_| self.is_ongoing).map(|(_, detail)| &**detail)
+        self.details.last().filter(|_| self.is_ongoing).map(|it| &*it.value)
     }
 
     fn begin(&mut self, now: Time, step: Option<StepIndex>, detail: T) {
@@ -91,7 +106,7 @@ impl<T> Periods<T> {
         let spans = Rc::make_mut(&mut self.spans);
         let details = Rc::make_mut(&mut self.details);
         spans.push((now, now));
-        details.push((step, Rc::new(detail)));
+        details.push(Detail { step, count: 1, value: Rc::new(detail) });
 
         if spans.len() > PERIODS_MAX {
             // The ongoing period keeps its own start and detail.
@@ -99,7 +114,8 @@ impl<T> Periods<T> {
             let closest = (1..PERIODS_MAX).min_by_key(gap).expect("there are several periods");
             spans[closest - 1].1 = spans[closest].1;
             spans.remove(closest);
-            details.remove(closest);
+            let merged = details.remove(closest);
+            details[closest - 1].count += merged.count;
         }
     }
 
@@ -115,7 +131,7 @@ impl<T> Periods<T> {
     }
 
     fn replace_detail(&mut self, detail: T) {
-        Rc::make_mut(&mut self.details).last_mut().expect("a period is ongoing").1 =
+        Rc::make_mut(&mut self.details).last_mut().expect("a period is ongoing").value =
             Rc::new(detail);
     }
 
@@ -194,6 +210,7 @@ mod tests {
 
         assert_eq!(periods.spans().len(), PERIODS_MAX);
         assert_eq!(periods.spans()[7], (Time(700), Time(810)));
+        assert_eq!(periods.iter().nth(7).unwrap().count, 2);
         assert_eq!(periods.ongoing(), Some(&999));
     }
 }

@@ -10,7 +10,7 @@ use faultline_play::explain::faults::Fault;
 use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::join_sentences;
-use faultline_sim::{Scene, UserCount, tr, trn};
+use faultline_sim::{Scene, UserCount, tr};
 
 use crate::number::decimal;
 use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
@@ -118,16 +118,7 @@ impl RunLanes {
         };
 
         let description = lanes.description(entry);
-        let period = match bar.entries.len() {
-            1 => lanes.period(entry),
-            count => trn!(
-                count,
-                "{count} of these lies between {start} and {end}.",
-                "{count} of these lie between {start} and {end}.",
-                start = format_clock(entry.start),
-                end = format_clock(entry.end.unwrap_or(self.scene.time))
-            ),
-        };
+        let period = lanes.period(entry);
         let reading = join_sentences(&[&description, &period]);
         let name = tr!("{label}: {value}", label = entry.subject.lane().title(), value = reading);
 

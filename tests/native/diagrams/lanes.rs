@@ -165,6 +165,21 @@ fn the_failure_lane_is_the_history_of_the_service_however_the_playhead_arrives()
 }
 
 #[test]
+fn merged_failures_are_counted_and_not_shown_as_one_long_failure() {
+    with_lanes(&session_at("heartbeat threshold=1 loss_percent=20", 600_000), |lanes| {
+        let bars = place(&lanes, TimeScale { from: Time::ZERO, to: lanes.scene.time }, 280.0);
+        let failures: Vec<_> = bars.iter().filter(|it| it.subject().id() == "failure").collect();
+        assert!(
+            failures.iter().map(|it| it.summary().count).sum::<usize>()
+                > lanes.scene.failures.len()
+        );
+
+        let labels: Vec<_> = failures.iter().flat_map(|it| &it.label).map(|it| &it.text).collect();
+        assert!(!labels.is_empty() && labels.iter().all(|it| it.contains(" fail")), "{labels:?}");
+    });
+}
+
+#[test]
 fn crowded_lanes_keep_every_bar_and_nothing_overlaps() {
     let crashes: String =
         (1..=10).map(|it| format!("; {}ms crash n{it}", 1_000 + 300 * it)).collect();

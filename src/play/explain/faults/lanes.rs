@@ -3,7 +3,7 @@
 use faultline_kit::Lab;
 use faultline_kit::words::without_full_stop;
 use faultline_sim::faults::{FaultStage, Harm, Period, Periods};
-use faultline_sim::{Outcome, Phrase, Scene, StepIndex, Time, tr};
+use faultline_sim::{Outcome, Phrase, Scene, StepIndex, Time, tr, trn};
 
 use crate::explain::faults::Fault;
 use crate::explain::names::labels::{keyword_in_words, note_with_names};
@@ -126,6 +126,8 @@ pub struct Entry<'a> {
     pub step: Option<StepIndex>,
     /// When it ended. It is `None` for a bar under the playhead.
     pub end: Option<Time>,
+    /// The number of separate periods that it covers, which is above 1 after a merge.
+    pub count: usize,
 }
 
 /// The lanes of a run, up to the time of a scene.
@@ -154,8 +156,13 @@ impl<'a> Lanes<'a> {
         entries.extend(entries_of(&seen.detections, |it| Subject::Detection(it)));
         entries.extend(entries_of(&seen.false_alarms, |it| Subject::FalseAlarm(it)));
 
-        let recovery =
-            |start| Entry { subject: Subject::Recovery, start, step: None, end: Some(start) };
+        let recovery = |start| Entry {
+            subject: Subject::Recovery,
+            start,
+            step: None,
+            end: Some(start),
+            count: 1,
+        };
         entries.extend(seen.failures.iter().filter_map(|it| it.end).map(recovery));
         entries.sort_by_key(|it| it.start);
         entries
@@ -190,13 +197,19 @@ impl<'a> Lanes<'a> {
             start: fault.time,
             step: fault.steps.clone().next_back(),
             end: fault.ended,
+            count: 1,
         })
     }
 
     /// Returns the words that an entry may have on its bar, longest first.
     pub fn labels(&self, entry: &Entry<'_>) -> Vec<String> {
         let duration = || format_span(entry.end.unwrap_or(self.scene.time).since(entry.start));
+        let count = entry.count;
         match entry.subject {
+            Subject::Fault(_) if count > 1 => vec![trn!(count, "{count} fault", "{count} faults")],
+            Subject::Failure(_) if count > 1 => {
+                vec![trn!(count, "{count} failure", "{count} failures")]
+            }
             Subject::Fault(fault) => vec![fault.description(self.lab)],
             Subject::Error(phrase) => vec![self.error_label(phrase)],
             Subject::Failure(_) if entry.end.unwrap_or(self.scene.time) == entry.start => {
@@ -238,6 +251,13 @@ impl<'a> Lanes<'a> {
         let start = format_clock(entry.start);
         let duration = format_span(entry.end.unwrap_or(self.scene.time).since(entry.start));
         match entry.end {
+            end if entry.count > 1 => trn!(
+                entry.count,
+                "{count} of these lies between {start} and {end}.",
+                "{count} of these lie between {start} and {end}.",
+                count = entry.count,
+                end = format_clock(end.unwrap_or(self.scene.time))
+            ),
             None if entry.start == self.scene.time => tr!("It began at {start}."),
             None => tr!("It began at {start}, and has lasted {duration} so far."),
             Some(end) if end == entry.start => tr!("It happened at {start}."),
@@ -264,7 +284,8 @@ fn entries_of<'a, T>(
     periods: &'a Periods<T>,
     subject: fn(&'a T) -> Subject<'a>,
 ) -> impl DoubleEndedIterator<Item = Entry<'a>> {
-    periods.iter().map(move |Period { start, step, end, detail }| Entry {
+    periods.iter().map(move |Period { start, step, end, count, detail }| Entry {
+        count,
         subject: subject(detail),
         start,
         step,
