@@ -82,7 +82,7 @@ impl Verbs {
         html! { <>
             <p class="dock-title">{ &self.title }</p>
             <div class="verb-list">
-                <>{ for self.verbs.iter().map(|verb| self.render_verb(verb)) }</>
+                <>{ for self.verbs.iter().enumerate().map(|(index, verb)| self.render_verb(index, verb)) }</>
                 if let Some(node) = self.selection.node().filter(|_| self.offers_request) {
                     { request_button(self.lab, node, &self.dispatch) }
                 }
@@ -103,7 +103,8 @@ impl Verbs {
         </> }
     }
 
-    fn render_verb(&self, verb: &Verb) -> Html {
+    /// The position is the key, so that the focus stays on a verb that becomes its repair while later verbs disappear.
+    fn render_verb(&self, index: usize, verb: &Verb) -> Html {
         let is_main = self.verbs.first() == Some(verb)
             && verb.kind != VerbKind::Other
             && verb.inputs[0].is_fault();
@@ -111,7 +112,7 @@ impl Verbs {
         let onclick =
             self.dispatch.reform(move |_: MouseEvent| Edit::ApplyInputs(inputs.clone()).into());
         html! {
-            <button type="button" class={classes!("button", is_main.then_some("break"))} {onclick}
+            <button key={index} type="button" class={classes!("button", is_main.then_some("break"))} {onclick}
                 aria-label={verb.name.clone()} title={verb.name.clone()}>{ &verb.label }</button>
         }
     }
