@@ -224,11 +224,13 @@ fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], limit: f64) 
     inside(BADGE_WIDTH).or_else(|| outside(BADGE_WIDTH))?;
 
     let is_over = matches!(summary.subject, Subject::Failure(_)) && summary.end.is_some();
+    let is_outdated =
+        lane == Lane::Error && summary.end.is_none() && bar.longest.0 + 1 < bar.entries.len();
     let texts = candidate_labels(lanes, bar);
     texts.iter().enumerate().find_map(|(index, text)| {
         let needed = text_metrics::width(text, LABEL_SIZE, true) + LABEL_PADDING;
         // After its tick, a failure has only its duration: a sentence there would seem to describe the later time.
-        let may_follow = !is_over || index + 1 == texts.len();
+        let may_follow = !is_outdated && (!is_over || index + 1 == texts.len());
         let left = inside(needed).or_else(|| outside(needed).filter(|_| may_follow))?;
         Some(Label { text: text.clone(), left, right: left + needed })
     })
