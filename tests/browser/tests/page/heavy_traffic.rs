@@ -30,7 +30,7 @@ fn requests_are_aggregated_during_playback_and_drawn_individually_when_stepping(
     page.step_to_next_event();
     page.wait_until(
         "single messages",
-        "document.querySelectorAll('[data-part=message]').length > 0",
+        "document.querySelectorAll('[data-part=message], [data-part=arrival]').length > 0",
     );
     assert_eq!(
         page.eval("document.querySelectorAll('[data-part=count] text').length"),
