@@ -58,7 +58,7 @@ impl<'a> Bar<'a> {
         Entry { subject: self.entries[self.longest.0].subject, end, count, ..self.entries[0] }
     }
 
-    /// Returns what the first entry stands for.
+    /// Returns the subject of the first entry.
     pub fn subject(&self) -> Subject<'a> {
         self.entries[0].subject
     }

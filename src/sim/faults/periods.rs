@@ -1,4 +1,4 @@
-//! What was true when: the periods of errors, failures and damage, and the times of detections. The timeline's lanes
+//! The periods of errors, failures and damage, and the times of detections. The timeline's lanes
 //! plot them. They are not part of the digest.
 
 use std::rc::Rc;
@@ -69,7 +69,7 @@ pub struct Period<'a, T> {
     pub end: Option<Time>,
     /// The number of periods that were merged into this one, itself included.
     pub count: usize,
-    /// What was true.
+    /// The description of the period.
     pub detail: &'a T,
 }
 

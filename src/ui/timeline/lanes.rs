@@ -24,7 +24,7 @@ pub const FAILURE_HEIGHT: f64 = 28.0;
 /// The lower part of the lane of failures, which has the requests.
 pub const REQUESTS_HEIGHT: f64 = 9.0;
 
-/// What the lanes and the lamps show of one run.
+/// The data for one run's lanes and lamps.
 #[derive(Clone, PartialEq)]
 pub struct RunLanes {
     /// The name of the run, if there are several runs.

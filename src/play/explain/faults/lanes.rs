@@ -14,7 +14,7 @@ use crate::explain::walk::harm_sentence;
 /// A row of the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Lane {
-    /// What was injected, or is wrong with the setup.
+    /// Injected faults and flaws of the setup.
     Fault,
     /// Incorrect state, and the times at which a node noticed something.
     Error,
@@ -64,7 +64,7 @@ impl Lane {
     }
 }
 
-/// What a bar or a mark stands for.
+/// The subject of a bar or a mark.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Subject<'a> {
     /// A fault, from its action to its repair.
@@ -118,7 +118,7 @@ impl Subject<'_> {
 /// A bar or a mark.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Entry<'a> {
-    /// What it stands for.
+    /// The subject of the entry.
     pub subject: Subject<'a>,
     /// When it began.
     pub start: Time,
@@ -233,7 +233,7 @@ impl<'a> Lanes<'a> {
         }
     }
 
-    /// Says in sentences what an entry stands for.
+    /// Describes an entry in whole sentences.
     pub fn description(&self, entry: &Entry<'_>) -> String {
         match entry.subject {
             Subject::Fault(fault) => fault.sentences(self.lab),
