@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_diagrams::ring_picture::NO_GROUP;
-use faultline_sim::{Condition, Input, Look, NodeId, Scene, tr};
+use faultline_sim::{Condition, Input, Look, NodeId, Scene, SharedSort, tr};
 
 use crate::hands::network::is_client;
 use crate::{Controller, Shared};
@@ -76,7 +76,7 @@ impl PartitionDraft {
         }
 
         groups.retain(|group| !group.is_empty());
-        groups.iter_mut().for_each(|group| group.sort_by_key(|node| !node.is_member()));
+        groups.iter_mut().for_each(|group| group.shared_sort_by_key(|node| !node.is_member()));
         match groups.split_first() {
             Some((first, rest)) if !rest.is_empty() && self.one_way => {
                 let others = || rest.iter().flatten();

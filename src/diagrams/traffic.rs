@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use faultline_sim::trace::{Cause, Loss};
 use faultline_sim::view::{DeliveryOutcome, Envelope, Flight};
-use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, Span, Step, Time, Topic, tr};
+use faultline_sim::{MessageLabel, MsgId, NodeId, Scene, SharedSort, Span, Step, Time, Topic, tr};
 
 use super::disc::fixed_label_areas;
 use super::link_labels::link_notes;
@@ -202,7 +202,7 @@ pub fn traffic(
 
     let has_dots = !moving && streams.is_none() && scene.messages.len() <= MESSAGE_DOTS_MAX;
     let mut flights: Vec<&Flight> = scene.messages.iter().collect();
-    flights.sort_by_key(|it| {
+    flights.shared_sort_by_key(|it| {
         (chosen != Some(it.message.id), std::cmp::Reverse(it.message.sent_at), it.message.id)
     });
     let mut singles = Vec::new();
@@ -261,7 +261,7 @@ pub fn traffic(
         });
     }
     // Draw labels on top of dots.
-    singles.sort_by_key(|single| (!single.tag.is_empty(), single.id));
+    singles.shared_sort_by_key(|single| (!single.tag.is_empty(), single.id));
     Traffic { singles, flows, pills, taken }
 }
 

@@ -6,6 +6,8 @@
 //!
 //! A linker error that names `faultline_catalogue` means that no crate, or more than one, has registered a catalogue.
 
+use faultline_sim::SharedSort;
+
 use crate::{Lab, Listing};
 
 /// A lesson or a challenge that ships with a lab.
@@ -101,7 +103,7 @@ pub fn challenges() -> &'static [Listed] {
 /// Returns an entry for each outage, in the order of their numbers.
 pub fn outages() -> Vec<&'static OutageEntry> {
     let mut outages: Vec<_> = faultline_catalogue().outages.iter().copied().flatten().collect();
-    outages.sort_by_key(|outage| (outage.exercise.id.len(), outage.exercise.id));
+    outages.shared_sort_by_key(|outage| (outage.exercise.id.len(), outage.exercise.id));
     outages
 }
 

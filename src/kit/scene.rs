@@ -1,7 +1,7 @@
 //! Queries about the nodes and links of a scene.
 
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, NodeId, Scene};
+use faultline_sim::{Condition, NodeId, Scene, SharedSort};
 
 /// Scene queries shared by several views.
 pub trait SceneExt {
@@ -45,7 +45,7 @@ pub fn connected_groups(scene: &Scene, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
     }
 
     groups.iter_mut().for_each(|group| group.sort());
-    groups.sort_by_key(|group| (group.len(), group[0]));
+    groups.shared_sort_by_key(|group| (group.len(), group[0]));
     groups
 }
 

@@ -3,7 +3,7 @@
 use faultline_kit::scene::SceneExt;
 use faultline_sim::stage::{ClickAction, Key, Look, Tone};
 use faultline_sim::view::{DeliveryOutcome, Flight};
-use faultline_sim::{Latency, NodeId, Scene, Span, Topic, tr};
+use faultline_sim::{Latency, NodeId, Scene, SharedSort, Span, Topic, tr};
 
 use crate::canvas::Canvas;
 use crate::shapes::{path_length, point_along};
@@ -61,7 +61,7 @@ impl Canvas<'_> {
         let mut flights: Vec<&Flight> =
             scene.messages.iter().rev().filter(is_shown).take(MESSAGES_PER_LINK_MAX).collect();
         // The label of a lost message must not cover one that will arrive.
-        flights.sort_by_key(|it| it.fate == DeliveryOutcome::Cut);
+        flights.shared_sort_by_key(|it| it.fate == DeliveryOutcome::Cut);
         for flight in &flights {
             self.draw_message(flight, path, flight.message.from == from, !has_stream);
         }

@@ -2,7 +2,7 @@
 
 use faultline_kit::scene::{SceneExt, connected_groups};
 use faultline_sim::view::SceneLink;
-use faultline_sim::{Input, Look, NodeId, Scene};
+use faultline_sim::{Input, Look, NodeId, Scene, SharedSort};
 
 /// Alternative lists of inputs with the same effect, the plainest first. There are none if nothing would change.
 pub type Ways = Vec<Vec<Input>>;
@@ -98,7 +98,7 @@ pub fn with_node_moved(
 /// Removes the empty groups, and orders the others as authors write them: the smallest first, each by its servers.
 pub fn tidied(mut groups: Vec<Vec<NodeId>>) -> Vec<Vec<NodeId>> {
     groups.retain(|group| !group.is_empty());
-    groups.iter_mut().for_each(|group| group.sort_by_key(|node| (!node.is_member(), *node)));
-    groups.sort_by_key(Vec::len);
+    groups.iter_mut().for_each(|group| group.shared_sort_by_key(|node| (!node.is_member(), *node)));
+    groups.shared_sort_by_key(Vec::len);
     groups
 }

@@ -3,6 +3,8 @@
 //! If all their work has one name, that name gets the first desk, with everything on it. Otherwise each name gets its
 //! own work, and a copy of the marks and texts that all could see.
 
+use faultline_sim::SharedSort;
+
 use super::key::{Kind, before_program};
 use super::learners::LEARNERS;
 use super::{Desk, Key, Store};
@@ -30,12 +32,12 @@ impl Store {
 
         let mut moves: Vec<Move> = places.iter().filter_map(|it| self.named_work(it)).collect();
         // Answers have the name's spelling. An open task's keys must be free before other work arrives there.
-        moves.sort_by_key(|it| (it.from.contains('@'), it.key.kind() != Kind::Answers));
+        moves.shared_sort_by_key(|it| (it.from.contains('@'), it.key.kind() != Kind::Answers));
 
         let is_first_time = self.memory.get(LEARNERS).is_none();
         let mut learners = self.learners();
         let mut spellings: Vec<&Move> = moves.iter().collect();
-        spellings.sort_by_key(|it| it.key.kind() != Kind::Answers);
+        spellings.shared_sort_by_key(|it| it.key.kind() != Kind::Answers);
         for Move { name, .. } in spellings {
             self.find_or_add_desk(&mut learners, name);
         }

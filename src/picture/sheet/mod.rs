@@ -10,7 +10,7 @@ use std::ops::Range;
 
 use faultline_kit::Lab;
 use faultline_kit::scene::SceneExt;
-use faultline_sim::{Condition, NodeId, Scene, language};
+use faultline_sim::{Condition, NodeId, Scene, SharedSort, language};
 
 pub use shapes::{Brush, fill, stroke};
 pub(crate) use text::Origin;
@@ -93,7 +93,7 @@ impl<'a> Sheet<'a> {
 
         // Dots pass beneath the labels of other messages.
         sheet.canvas.marks[first_message..]
-            .sort_by_key(|mark| !matches!(mark.ink, crate::MarkShape::Dot { .. }));
+            .shared_sort_by_key(|mark| !matches!(mark.ink, crate::MarkShape::Dot { .. }));
         sheet.canvas.draw_condition_badges();
         sheet
     }

@@ -15,7 +15,7 @@ use faultline_picture::Target;
 use faultline_play::explain::names::words::{describe_link, describe_node, flight_name};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::view::{Flight, SceneNode};
-use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, tr};
+use faultline_sim::{Condition, Input, MsgId, NodeId, Scene, SharedSort, tr};
 
 use crate::number::decimal;
 use crate::state::{
@@ -102,7 +102,7 @@ pub fn MessageButtons(props: &MessageButtonsProps) -> Html {
         props.traffic.singles.iter().any(|single| single.id == flight.message.id)
     };
     let mut singles: Vec<&Flight> = props.scene.messages.iter().filter(is_drawn).collect();
-    singles.sort_by_key(|flight| flight.message.id);
+    singles.shared_sort_by_key(|flight| flight.message.id);
 
     let spot = |flight: &Flight| {
         let message = &flight.message;

@@ -3,7 +3,7 @@
 use faultline_kit::Lab;
 use faultline_kit::words::without_full_stop;
 use faultline_sim::faults::{FaultStage, Harm, Period, Periods};
-use faultline_sim::{Outcome, Phrase, Scene, StepIndex, Time, tr, trn};
+use faultline_sim::{Outcome, Phrase, Scene, SharedSort, StepIndex, Time, tr, trn};
 
 use crate::explain::faults::Fault;
 use crate::explain::names::labels::{keyword_in_words, note_with_names};
@@ -164,7 +164,7 @@ impl<'a> Lanes<'a> {
             count: 1,
         };
         entries.extend(seen.failures.iter().filter_map(|it| it.end).map(recovery));
-        entries.sort_by_key(|it| it.start);
+        entries.shared_sort_by_key(|it| it.start);
         entries
     }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use faultline_kit::{Lab, Setup};
 use faultline_sim::faults::FaultRecord;
-use faultline_sim::{FaultId, Input, Scene, StepIndex, Time, tr};
+use faultline_sim::{FaultId, Input, Scene, SharedSort, StepIndex, Time, tr};
 
 use crate::explain::actions::tell_inputs;
 use crate::explain::names::labels::note_with_names;
@@ -95,7 +95,7 @@ impl Fault {
                 .map(Fault::of_setup),
         );
 
-        faults.sort_by_key(Fault::start);
+        faults.shared_sort_by_key(Fault::start);
         faults
     }
 
