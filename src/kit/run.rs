@@ -232,6 +232,9 @@ pub trait Run {
         false
     }
 
+    /// Returns the number of messages sent so far between nodes, and the number sent to or by clients.
+    fn message_counts(&self) -> (u64, u64);
+
     /// Returns the number of messages in flight or waiting.
     fn messages_in_flight(&self) -> usize;
 

@@ -421,6 +421,11 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.world.is_network_manual()
     }
 
+    fn message_counts(&self) -> (u64, u64) {
+        let of_clients = self.world.client_messages();
+        (self.world.messages_sent() - of_clients, of_clients)
+    }
+
     fn messages_in_flight(&self) -> usize {
         self.world.in_flight()
     }

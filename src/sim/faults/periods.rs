@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use crate::requests::{Outcome, RequestLog};
-use crate::{Phrase, Service, StepIndex, Time};
+use crate::{Phrase, Service, Span, StepIndex, Time};
 
 use super::{Ledger, NOT_SERVED};
 
@@ -43,6 +43,8 @@ pub struct Periods<T> {
     spans: Rc<Vec<(Time, Time)>>,
     details: Rc<Vec<Detail<T>>>,
     is_ongoing: bool,
+    /// The sum of the gaps that merges have closed.
+    merged_gaps: Span,
 }
 
 #[derive(Debug, PartialEq)]
@@ -75,7 +77,12 @@ pub struct Period<'a, T> {
 
 impl<T> Default for Periods<T> {
     fn default() -> Periods<T> {
-        Periods { spans: Rc::default(), details: Rc::default(), is_ongoing: false }
+        Periods {
+            spans: Rc::default(),
+            details: Rc::default(),
+            is_ongoing: false,
+            merged_gaps: Span::ZERO,
+        }
     }
 }
 
@@ -95,6 +102,17 @@ impl<T> Periods<T> {
         &self.spans
     }
 
+    /// Returns the number of periods, however many were merged.
+    pub fn count(&self) -> usize {
+        self.details.iter().map(|it| it.count).sum()
+    }
+
+    /// Returns the sum of the periods' durations, of which an ongoing one lasts until `now`.
+    pub fn duration(&self, now: Time) -> Span {
+        let whole: u64 = self.iter().map(|it| it.end.unwrap_or(now).since(it.start).us()).sum();
+        Span(whole - self.merged_gaps.us())
+    }
+
     /// Returns the detail of the ongoing period, if there is one.
     pub fn ongoing(&self) -> Option<&T> {
         self.details.last().filter(|_| self.is_ongoing).map(|it| &*it.value)
@@ -112,6 +130,7 @@ impl<T> Periods<T> {
             // The ongoing period keeps its own start and detail.
             let gap = |index: &usize| spans[*index].0.since(spans[index - 1].1);
             let closest = (1..PERIODS_MAX).min_by_key(gap).expect("there are several periods");
+            self.merged_gaps += gap(&closest);
             spans[closest - 1].1 = spans[closest].1;
             spans.remove(closest);
             let merged = details.remove(closest);

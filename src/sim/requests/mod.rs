@@ -182,6 +182,8 @@ pub struct RequestLog {
     permanent_damage: Option<Rc<str>>,
     design_flaw: Option<Rc<str>>,
     history: RequestHistory,
+    /// See [`RequestLog::waited`].
+    waited: (Span, u64),
     backlog: Backlog,
     /// Whether any request has been sent.
     has_requests: bool,
@@ -224,6 +226,7 @@ impl RequestLog {
             permanent_damage: None,
             design_flaw: None,
             history: RequestHistory::default(),
+            waited: (Span::ZERO, 0),
             backlog: Backlog::default(),
             has_requests: false,
             fresh_origin: None,
@@ -234,6 +237,11 @@ impl RequestLog {
     /// Returns the outcomes so far.
     pub fn history(&self) -> &RequestHistory {
         &self.history
+    }
+
+    /// Returns the total time that users have waited for an answer or a deadline, and the number of those requests.
+    pub fn waited(&self) -> (Span, u64) {
+        self.waited
     }
 
     /// Returns a description of the damage that remains after the service has resumed, if any.
@@ -433,6 +441,7 @@ impl RequestLog {
                 return true;
             }
             self.history.add(request.expires_at(), Outcome::Unanswered, request.count);
+            self.record_wait(request, request.timeout);
             self.record_outcome(request, Outcome::Unanswered, false);
             if !request.gives_up {
                 self.overdue_requests.push_back(*request);
@@ -454,6 +463,7 @@ impl RequestLog {
             } else {
                 self.history.add(self.now, outcome, request.count);
             }
+            self.record_wait(&request, self.now.since(request.sent_at));
             self.record_outcome(&request, outcome, is_flawed);
         } else if let Some(request) = take_requests(&mut self.overdue_requests, id, count) {
             let outcome = if outcome.is_harmful() { outcome } else { Outcome::Late };
@@ -462,6 +472,14 @@ impl RequestLog {
                 self.uncount_expiry(&request);
             }
             self.record_outcome(&request, outcome, is_flawed);
+        }
+    }
+
+    fn record_wait(&mut self, request: &Request, wait: Span) {
+        if !request.is_background {
+            self.waited.0.0 =
+                self.waited.0.0.saturating_add(wait.us().saturating_mul(request.count));
+            self.waited.1 += request.count;
         }
     }
 

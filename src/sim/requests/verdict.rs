@@ -40,7 +40,8 @@ impl RequestLog {
         if is_noticeable { self.waiting_for(Span::ZERO, now) } else { 0 }
     }
 
-    pub(super) fn waiting_for(&self, least: Span, now: Time) -> u32 {
+    /// Returns the number of users who have had a request open for at least this long.
+    pub fn waiting_for(&self, least: Span, now: Time) -> u32 {
         let is_old = |request: &&Request| now.since(request.sent_at) >= least;
         let open = self.open_requests.iter().filter(|request| !request.is_unattended);
         match self.audience {

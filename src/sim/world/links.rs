@@ -166,6 +166,7 @@ impl Core {
             flight.fate = DeliveryOutcome::Overflow;
         }
 
+        self.client_messages += u64::from(flight.from.is_client() || flight.to.is_client());
         let arrives_at = flight.arrives_at;
         self.digest.write_u64(arrives_at.0);
         self.digest.write_u8(flight.to_slot as u8);

@@ -268,6 +268,11 @@ impl<P: Protocol> World<P> {
         self.core.next_msg_id - 1
     }
 
+    /// Returns how many of the [messages](World::messages_sent) were sent to or by a client.
+    pub fn client_messages(&self) -> u64 {
+        self.core.client_messages
+    }
+
     /// Returns the number of messages that are in flight or waiting at a paused node.
     pub fn in_flight(&self) -> usize {
         self.core.flights.len()
