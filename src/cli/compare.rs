@@ -37,7 +37,7 @@ fn compare_runs(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
         eprintln!("{notice}");
     }
 
-    let mut comparison = Runs::new(request.kind, &request.parts)?;
+    let mut comparison = Runs::open(&request)?;
     while !comparison.prepare(STEPS_PER_SLICE) {}
     Ok(print_comparison(&comparison, out))
 }

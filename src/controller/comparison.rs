@@ -6,17 +6,18 @@
 use std::mem::{replace, take};
 use std::rc::Rc;
 
-use faultline_kit::{Lab, Setup, Witness};
-use faultline_play::EditResult;
+use faultline_kit::{Lab, Setup, Witness, catalogue};
 use faultline_play::analysis::compare::{
-    Difference, Divergence, Figure, Kind, Request, Runs, Side, Sweep,
+    Difference, Divergence, Figure, Kind, Question, Request, Runs, Score, Side, Sweep,
 };
 use faultline_play::script::read_with;
-use faultline_play::share::link::Playhead;
+use faultline_play::share::link::{Link, Playhead};
+use faultline_play::{EditResult, Session};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Span, Time, tr};
 
 use crate::descriptions::describe_invalid_actions;
+use crate::playback::Driver;
 use crate::{
     ComparisonMsg, Controller, Effect, Environment, FocusTarget, Host, Markers, Message, Pace,
     PartitionDraft, Playback, RunDisplay, SelectionState, Shared,
@@ -26,11 +27,8 @@ use crate::{
 const STEPS_PER_SLICE: u64 = 1_500;
 /// Number of runs simulated per time slice to fill in the table that compares a pair of labs.
 const RUNS_PER_SLICE: usize = 3;
-/// Initial playback speed of a comparison, as simulated time per wall-clock second.
-const INITIAL_SPEED: Span = Span::from_ms(100);
-/// Initial playback speed for two designs, whose faults last for seconds.
-const DESIGN_SPEED: Span = Span::from_secs(1);
-const INITIAL_ZOOM: usize = 4;
+/// Minimum initial playback speed of a comparison, as simulated time per wall-clock second.
+const SPEED_MIN: Span = Span::from_ms(200);
 
 /// A [`ComparisonMsg`], with the code that handles it.
 pub struct ComparisonCall {
@@ -58,6 +56,8 @@ pub struct ComparisonState {
     is_preparing: bool,
     /// The background runs that fill in the table for a pair of labs, once they are requested.
     pub sweep: Option<Sweep>,
+    /// The numbers by which the runs differ, up to the playhead.
+    pub score: Score,
     /// The runs' metrics, up to the playhead.
     pub metrics: Vec<Figure>,
     /// The runs' verdicts at the playhead.
@@ -67,7 +67,12 @@ pub struct ComparisonState {
     /// For each run, the time and description of its first difference from the first run. The first run's own entry is
     /// the earliest of these differences.
     pub differences: Vec<Option<(Time, String)>>,
-    update_results: fn(&mut ComparisonState, &Runs),
+    /// The message that compared the lab's own run, and can do so again.
+    opener: Option<ComparisonMsg>,
+    /// Whether playback continues once the runs are ready.
+    resumes: bool,
+    update_results: fn(&mut ComparisonState, &mut Runs),
+    reopen: fn(&mut Controller, fn(&mut Controller)),
     close: fn(&mut Controller),
     retranslate: fn(&mut Controller, Option<&Request>),
 }
@@ -78,11 +83,15 @@ impl ComparisonState {
             request,
             is_preparing: true,
             sweep: None,
+            score: Score::default(),
             metrics: Vec::new(),
             verdicts: Vec::new(),
             divergence: None,
             differences: Vec::new(),
+            opener: None,
+            resumes: false,
             update_results,
+            reopen: Controller::reopen_after,
             close: Controller::close_comparison,
             retranslate,
         }
@@ -106,10 +115,11 @@ impl Controller {
         host: Option<Rc<dyn Host>>,
         environment: Environment,
     ) -> Result<(Controller, Vec<Effect>), String> {
-        let runs = Runs::new(request.kind, &request.parts)?;
-        let mut controller = Controller::new(runs, initial_playback(), host, environment);
+        let runs = Runs::open(request)?;
+        let playback = initial_playback(runs.sides()[0].session());
+        let mut controller = Controller::new(runs, playback, host, environment);
         controller.show_notices(&request.notices);
-        controller.begin_comparison(request.clone());
+        controller.begin_comparison(ComparisonState::new(request.clone()));
 
         let effects = controller.take_effects();
         Ok((controller, effects))
@@ -137,9 +147,41 @@ impl Controller {
     }
 
     pub(crate) fn update_comparison_results(&mut self) {
-        if let Some(comparison) = &mut self.comparison {
-            (comparison.update_results)(comparison, &self.runs);
+        if let Some(comparison) = self.comparison.as_mut().filter(|it| !it.is_preparing) {
+            (comparison.update_results)(comparison, &mut self.runs);
         }
+    }
+
+    /// Returns the session that *What if…* asks about: that of the lab, also beneath a comparison.
+    pub fn own_session(&self) -> Option<&Session> {
+        let runs = self.suspended_lab.as_ref().map_or(&self.runs, |lab| &lab.runs);
+        runs.has_single_side().then(|| runs.sides()[0].session())
+    }
+
+    /// Returns the lab's run, if the open comparison replays it.
+    pub(crate) fn replayed_runs(&self) -> Option<&Runs> {
+        self.comparison.as_ref()?.opener.as_ref()?;
+        Some(&self.suspended_lab.as_ref()?.runs)
+    }
+
+    /// Performs an edit. If it `reaches_back` before the comparison, it edits the lab's run, which is compared again.
+    pub(crate) fn edit_own_run(&mut self, reaches_back: bool, edit: fn(&mut Controller)) {
+        match &self.comparison {
+            Some(it) if reaches_back && it.opener.is_some() => (it.reopen)(self, edit),
+            _ => edit(self),
+        }
+    }
+
+    fn reopen_after(&mut self, edit: fn(&mut Controller)) {
+        let Some(opener) = self.comparison.as_ref().and_then(|it| it.opener.clone()) else {
+            return;
+        };
+        self.close_comparison();
+        edit(self);
+        let toast = self.notifier.toast.take();
+        self.handle_comparison(opener);
+        self.notifier.toast = toast;
+        self.effects.retain(|it| !matches!(it, Effect::Focus(_)));
     }
 
     pub(crate) fn retranslate_comparison(&mut self, opened: Option<&Request>) {
@@ -149,53 +191,64 @@ impl Controller {
     }
 
     fn handle_comparison(&mut self, message: ComparisonMsg) {
+        let opener = message.clone();
         match message {
             ComparisonMsg::CompareSavedRuns => {
                 if let Some(request) = self.runs.single_session().and_then(Request::of_runs) {
-                    self.suspend_lab_for(request);
+                    self.suspend_lab_for(request, None);
                 }
             }
-            ComparisonMsg::CompareWith(setup, witness) => self.compare_with(setup, witness),
+            ComparisonMsg::Ask(question) => self.compare(opener, |it| ask(it, &question)),
+            ComparisonMsg::CompareWith(setup, witness) => {
+                self.compare(opener, |it| compare_with(it, setup, witness));
+            }
+            ComparisonMsg::Close if self.suspended_lab.is_none() => {
+                let session = self.session(0);
+                let link = Link { at: Some(Playhead::of(session)), ..Link::of_run(session, None) };
+                self.effects.push(Effect::Navigate(link.hash()));
+            }
             ComparisonMsg::Close => self.close_comparison(),
             ComparisonMsg::RunTimeSlice => self.run_slice(),
             ComparisonMsg::MeasureLabPair => self.start_table_measurement(),
         }
     }
 
-    fn compare_with(&mut self, mut setup: Setup, witness: Option<&'static Witness>) {
-        let Some(session) = self.runs.single_session() else { return };
-        let script = match witness.map(|witness| read_with(witness.script, &[session.lab()])) {
-            None => session.timed_story(),
-            Some(Ok(script)) => script,
-            Some(Err(why)) => return self.notifier.show_error(&why.to_string()),
-        };
-        if setup.lab().designer.is_some() && setup.program() != script.setup.program() {
-            return self.suspend_lab_for(Request::of_designs(&script, &setup));
+    /// Opens a comparison of the lab's run, in place of any other.
+    fn compare(
+        &mut self,
+        opener: ComparisonMsg,
+        request: impl FnOnce(&Session) -> Result<Request, String>,
+    ) {
+        self.close_comparison();
+        match self.runs.single_session().map(|session| request(session)) {
+            Some(Ok(request)) => {
+                let opener = (!request.replays.is_empty()).then_some(opener);
+                self.suspend_lab_for(request, opener);
+            }
+            Some(Err(why)) => self.show_input_error(&why),
+            None => {}
         }
-
-        if witness.is_some() {
-            // The two variants are known to behave differently with the witness's own setup.
-            let variant = setup.variant().name;
-            setup = script.setup.clone();
-            let chosen = setup.set_variant(variant);
-            debug_assert!(chosen.is_ok(), "it is a variant of the same lab");
-        }
-        let request = Request::of_setups(&script, &[script.setup.clone(), setup]);
-        self.suspend_lab_for(Request { story: witness.map(|witness| witness.script), ..request });
     }
 
     /// Opens a comparison in place of the lab. The lab's state is kept until the comparison closes.
-    fn suspend_lab_for(&mut self, request: Request) {
-        let runs = match Runs::new(request.kind, &request.parts) {
+    fn suspend_lab_for(&mut self, request: Request, opener: Option<ComparisonMsg>) {
+        let runs = match Runs::open(&request) {
             Ok(runs) => runs,
             Err(why) => return self.show_input_error(&why),
         };
+
+        let resumes = opener.is_some() && matches!(self.playback.driver, Driver::Clock);
+        let mut playback = initial_playback(runs.sides()[0].session());
+        playback.is_pause_chosen = self.playback.is_pause_chosen;
+        if self.playback.pace.is_fixed {
+            playback.pace.fix_speed(self.playback.pace.speed);
+        }
 
         self.playback.pause();
         self.suspended_lab = Some(SuspendedLab {
             displays: replace(&mut self.displays, RunDisplay::of_each(&runs)),
             runs: replace(&mut self.runs, runs),
-            playback: replace(&mut self.playback, initial_playback()),
+            playback: replace(&mut self.playback, playback),
             selection: take(&mut self.selection),
             markers: take(&mut self.markers),
             draft_partition: self.draft_partition.take(),
@@ -203,22 +256,26 @@ impl Controller {
         self.notifier.toast = None;
 
         self.effects.extend([Effect::ComparisonOpened, Effect::Focus(FocusTarget::Comparison)]);
-        self.begin_comparison(request);
+        self.begin_comparison(ComparisonState { opener, resumes, ..ComparisonState::new(request) });
     }
 
-    fn begin_comparison(&mut self, request: Request) {
+    fn begin_comparison(&mut self, comparison: ComparisonState) {
         if let Some(host) = &self.host {
             self.runs.forbid(&host.action_filter());
         }
-        self.comparison = Some(ComparisonState::new(request));
+        self.comparison = Some(comparison);
         self.run_slice();
     }
 
     /// Returns to the lab, if there is one. Actions taken in the comparison are applied to the lab's run, unless the
-    /// comparison played a prepared scenario.
+    /// comparison played a prepared scenario. The lab's own run also keeps the playhead, and goes on playing.
     fn close_comparison(&mut self) {
         let Some(lab) = self.suspended_lab.take() else { return };
-        let is_scenario = self.comparison.take().is_some_and(|it| it.request.story.is_some());
+        let Some(comparison) = self.comparison.take() else { return };
+        let is_scenario = comparison.request.story.is_some();
+        let time = self.runs.clock();
+        let is_playing = self.playback.is_playing() || comparison.resumes;
+        let speed = self.playback.pace.is_fixed.then_some(self.playback.pace.speed);
         let actions = if is_scenario { Vec::new() } else { self.runs.learner_actions() };
 
         SuspendedLab {
@@ -229,8 +286,20 @@ impl Controller {
             markers: self.markers,
             draft_partition: self.draft_partition,
         } = lab;
+        if let Some(speed) = speed {
+            self.playback.pace.fix_speed(speed);
+        }
         self.notifier.toast = None;
         self.effects.extend([Effect::ComparisonClosed, Effect::Focus(FocusTarget::Stage)]);
+
+        if comparison.opener.is_some() {
+            if !comparison.is_preparing && time != self.runs.clock() {
+                self.runs.session(0).play_through(time);
+            }
+            if is_playing {
+                self.start(Driver::Clock);
+            }
+        }
 
         let session = self.runs.session(0);
         let shown = session.run_id().name();
@@ -273,7 +342,8 @@ impl Controller {
     /// Seeks to the time that the request names, if any. Otherwise seeks to the most informative time: the end for two
     /// designs, or else the point where the outcomes diverge or, failing that, the first difference between the runs.
     fn seek_to_divergence(&mut self) {
-        let Some(comparison) = &self.comparison else { return };
+        let Some(comparison) = &mut self.comparison else { return };
+        let resumes = take(&mut comparison.resumes);
         let named = comparison.request.at.or(self.runs.designs().map(|_| self.runs.end()));
         let divergence = self.runs.first_divergence().map(|divergence| divergence.time);
         let difference =
@@ -285,13 +355,17 @@ impl Controller {
         let time = time.unwrap_or(Time::ZERO);
         let playheads = comparison.request.playheads.clone();
 
-        if self.runs.designs().is_some() {
-            self.playback = Playback::new(Pace::new(DESIGN_SPEED), (0, Time::ZERO));
-        }
         self.playback.initial_position = (0, time);
         self.runs.go_to(time);
         self.show_playheads(&playheads);
-        self.notifier.announce(tr!("The runs are ready. Press Play, or step through them."));
+
+        let Score { sentence, skipped, .. } = self.runs.score();
+        let ready =
+            if resumes { "" } else { tr!("The runs are ready. Press Play, or step through them.") };
+        self.notifier.announce_in_full(join_sentences(&[&sentence, &skipped, ready]));
+        if resumes {
+            self.start(Driver::Clock);
+        }
     }
 
     /// Shows each run's exact moment. An action may have left some events of the present instant to come.
@@ -332,13 +406,41 @@ fn extend_to_playheads(runs: &mut Runs, request: &Request) -> bool {
     has_arrived || sides.any(|(side, at)| side.session().position() > at.step)
 }
 
-fn initial_playback() -> Playback {
-    let mut pace = Pace::new(INITIAL_SPEED);
-    pace.zoom = INITIAL_ZOOM;
-    Playback::new(pace, (0, Time::ZERO))
+fn ask(session: &Session, question: &Question) -> Result<Request, String> {
+    let id = question.asked_and_own(session)[0].lab;
+    let lab = catalogue::find(id);
+    let lab =
+        lab.ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = question.id))?;
+    Request::of_question(session, question, lab)
 }
 
-fn update_results(comparison: &mut ComparisonState, runs: &Runs) {
+fn compare_with(
+    session: &Session,
+    setup: Setup,
+    witness: Option<&'static Witness>,
+) -> Result<Request, String> {
+    let Some(witness) = witness else {
+        if setup.lab().designer.is_some() && setup.program() != session.setup().program() {
+            return Ok(Request::of_designs(&session.timed_story(), &setup));
+        }
+        return Request::of_change(session, &setup);
+    };
+
+    // The two variants are known to behave differently with the witness's own setup.
+    let script = read_with(witness.script, &[session.lab()]).map_err(|why| why.to_string())?;
+    let mut setups = [script.setup.clone(), script.setup.clone()];
+    setups[1].set_variant(setup.variant().name)?;
+    Ok(Request { story: Some(witness.script), ..Request::of_setups(&script, &setups) })
+}
+
+/// Returns playback at the lab's own speed. A comparison has no automatic pace to skip ahead, so there is a minimum.
+fn initial_playback(session: &Session) -> Playback {
+    let tempo = session.run().tempo().unwrap_or_default().max(SPEED_MIN);
+    Playback::new(Pace::new(tempo), (0, Time::ZERO))
+}
+
+fn update_results(comparison: &mut ComparisonState, runs: &mut Runs) {
+    comparison.score = runs.score();
     comparison.metrics = runs.labelled_figures();
     comparison.verdicts = runs.verdicts();
     comparison.divergence = runs.first_divergence();
@@ -359,13 +461,11 @@ fn retranslate(controller: &mut Controller, opened: Option<&Request>) {
         host.on_update(session, false);
     }
 
-    let parts = &comparison.request.parts;
-    let setups: Vec<_> = parts.iter().map(|part| part.script.setup.clone()).collect();
-    let request = match controller.runs.kind {
-        Kind::Runs => Request::of_runs(session),
-        Kind::Setups | Kind::Labs(_) => Some(Request::of_setups(&parts[0].script, &setups)),
+    let parts = match controller.runs.kind {
+        Kind::Runs => Request::of_runs(session).map(|it| it.parts).unwrap_or_default(),
+        Kind::Setups | Kind::Labs(_) => comparison.request.renamed_parts(),
     };
-    controller.runs.retranslate(&request.map(|it| it.parts).unwrap_or_default());
+    controller.runs.retranslate(&parts);
 }
 
 /// Returns the time and description of each run's first difference from the first run. For the first run itself, uses

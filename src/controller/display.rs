@@ -1,13 +1,14 @@
 //! The scene and the headline of each run, as they were last rendered.
 
 use faultline_play::analysis::compare::{Request, Runs};
-use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer};
+use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer, suggested_actions};
 use faultline_play::explain::press::Presses;
 use faultline_play::explain::walk::{Moment, Moments, Source};
 use faultline_play::{RunId, Session};
 use faultline_sim::{Condition, Scene, StepIndex, tr};
 
-use crate::{Controller, Selection, Shared, window_start};
+use crate::buttons::arrange;
+use crate::{Controller, DockButton, Selection, Shared, window_start};
 
 /// The id of the headline of a solved assignment.
 pub const SOLVED_HEADLINE: &str = "solved";
@@ -51,6 +52,7 @@ pub struct RunDisplay {
     pub headline: PacedHeadline,
     /// The run's inputs, grouped by the press of a button that applied them.
     pub presses: Shared<Presses>,
+    pub(crate) buttons: Vec<DockButton>,
     pub(crate) moments: Moments,
     /// The moment at which the latest move has stopped, with its run and position.
     moment: Option<(RunId, StepIndex, Moment)>,
@@ -67,6 +69,7 @@ impl RunDisplay {
         let scene = session.scene();
         RunDisplay {
             headline: PacedHeadline::new(session, &scene),
+            buttons: arrange(&[], suggested_actions(session.lab(), &scene), None),
             scene: Shared::new(scene),
             presses: Shared::new(Presses::default()),
             moments: Moments::default(),
@@ -132,6 +135,10 @@ impl RunDisplay {
             Selection::Node(node) => scene.select_in_drawing(node),
             _ => {}
         }
+
+        let latest = session.inputs().take_while(|it| it.step < session.position()).last();
+        let suggested = suggested_actions(session.lab(), &scene);
+        self.buttons = arrange(&self.buttons, suggested, latest.map(|it| &it.input));
         self.scene.update(scene);
     }
 }

@@ -18,6 +18,12 @@ impl Controller {
         self.runs.has_single_side()
     }
 
+    /// Returns whether there is an action to undo, and whether there is one to redo.
+    pub fn can_undo_and_redo(&self) -> (bool, bool) {
+        let runs = || [&self.runs].into_iter().chain(self.replayed_runs());
+        (runs().any(|it| it.can_undo()), runs().any(|it| it.can_redo()))
+    }
+
     pub(crate) fn handle_edit(&mut self, side: usize, edit: Edit) -> Option<Redraw> {
         match edit {
             Edit::ApplyInputs(inputs) => self.apply_inputs(side, &inputs),
@@ -28,8 +34,8 @@ impl Controller {
                 self.effects.push(Effect::CloseDialog);
                 self.apply_inputs(side, &[Input::Command(node, words)]);
             }
-            Edit::Undo => self.undo(),
-            Edit::Redo => self.redo(),
+            Edit::Undo => self.edit_own_run(!self.runs.can_undo(), Controller::undo),
+            Edit::Redo => self.edit_own_run(!self.runs.can_redo(), Controller::redo),
             Edit::ClearFaults => self.clear_faults(side),
             Edit::Partition(edit) => self.edit_partition(side, edit),
             Edit::Marker(message) => return self.handle_marker(side, message),
@@ -215,6 +221,13 @@ impl Controller {
     }
 
     fn switch_run(&mut self, side: usize, run: RunId) {
+        // A replay has only one run, so another one is the lab's.
+        let is_of_lab = self.replayed_runs().is_some() && self.session(side).runs().len() == 1;
+        if is_of_lab {
+            self.close_any_comparison();
+        }
+
+        let side = if is_of_lab { 0 } else { side };
         let clock = self.runs.clock();
         let exists = self.runs.session(side).switch_run(run);
         // Compared runs share one playhead.

@@ -18,8 +18,10 @@
 //! | `comparison` | opening, preparing and closing comparisons |
 //! | `host` | the lesson or frame that directs the player |
 //! | `display` | the scene and the headline of each run |
+//! | `buttons` | the places of the suggested actions |
 //! | `notifier`, `descriptions` | toasts and announcements; their sentences |
 
+mod buttons;
 mod comparison;
 mod cursor;
 mod descriptions;
@@ -48,6 +50,7 @@ use faultline_play::Session;
 use faultline_play::analysis::compare::{DesignBaseline, Runs};
 use faultline_play::explain::announce::Level;
 
+pub use buttons::DockButton;
 pub use comparison::ComparisonState;
 pub use descriptions::{join_phrases, to_sentence};
 pub use display::{PacedHeadline, RunDisplay, SOLVED_HEADLINE};

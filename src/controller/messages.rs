@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_kit::{Setup, Witness};
-use faultline_play::analysis::compare::{Move, Request};
+use faultline_play::analysis::compare::{Move, Question, Request};
 use faultline_play::{ChipEdit, RunId, Session};
 use faultline_sim::{Input, MsgId, NodeId, Span, StepIndex, Time};
 
@@ -70,7 +70,7 @@ pub enum Effect {
     RunEdited,
     /// The run is no longer the one that the URL opened.
     RunOpened,
-    /// A lesson has replaced the session, so nothing that was derived from it applies.
+    /// Another session has replaced the run's, so nothing that was derived from it applies.
     SessionReplaced,
     /// A comparison has taken the lab's place.
     ComparisonOpened,
@@ -246,8 +246,11 @@ pub enum StoryMsg {
     ReturnTo(usize),
     /// Returns to the story's opening.
     Restart,
-    /// Shows the dock (`true`), or returns to the story's current stop.
+    /// Shows the dock (`true`), or returns to the story's current stop. Before the first press, the dock comes with the
+    /// lab's playground.
     Explore(bool),
+    /// Shows the dock with a new run of the playground.
+    OpenPlayground,
 }
 
 /// Comparison commands.
@@ -255,10 +258,12 @@ pub enum StoryMsg {
 pub enum ComparisonMsg {
     /// Compares the saved runs.
     CompareSavedRuns,
-    /// Compares the current setup with this one. Both sides play the witness, a script that shows a variant's flaw, or
+    /// Asks a question about the current run. Its labs must be loaded.
+    Ask(Question),
+    /// Compares the current settings with these. Both sides play the witness, a script that shows a variant's flaw, or
     /// else the current run's actions.
     CompareWith(Setup, Option<&'static Witness>),
-    /// Closes the comparison and returns to the lab.
+    /// Closes the comparison, and shows its first run in the lab.
     Close,
     /// Runs the next slice of background work, such as the initial simulation.
     RunTimeSlice,

@@ -138,7 +138,9 @@ impl Controller {
             tr!("Kill the {role}, {node}, and see what happens.")
         } else {
             match self.offered_actions(0).0.first() {
-                Some(first) => tr!("Press Play. Then try this: “{action}”.", action = first.label),
+                Some(first) => {
+                    tr!("Press Play. Then try this: “{action}”.", action = first.action.label)
+                }
                 None => tr!("Press Play. Then kill a node and see what happens.").to_string(),
             }
         };

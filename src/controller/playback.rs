@@ -206,7 +206,7 @@ impl Controller {
             PlaybackMsg::Reset if self.story_bar().is_some() => {
                 self.handle_story(StoryMsg::Restart)
             }
-            PlaybackMsg::Reset => self.reset(),
+            PlaybackMsg::Reset => self.edit_own_run(true, Controller::reset),
             PlaybackMsg::ToStep(position) => self.go_to_step(side, position),
             PlaybackMsg::PastStep(step, time) => self.go_past_step(step, time),
             PlaybackMsg::ToTime(time) if let Some((_, at)) = &mut self.markers.drag => *at = time,
@@ -296,7 +296,6 @@ impl Controller {
         let plays = is_idle
             && !self.environment.reduces_motion
             && !self.plays_by_move()
-            && self.runs.has_single_side()
             && self.past_actions() != before;
         if plays && !self.playback.is_playing() {
             self.toggle_play();

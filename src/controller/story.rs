@@ -1,7 +1,7 @@
 //! The lab's story: the moves between its stops, and the choice between its bar and the dock.
 
+use faultline_kit::Setup;
 use faultline_play::Session;
-use faultline_play::explain::headline::suggested_actions;
 use faultline_play::explain::walk::Moment;
 use faultline_play::story::{Caption, NextMove, Story, StoryAddress, StoryProgress};
 use faultline_sim::language::join_sentences;
@@ -11,7 +11,8 @@ use faultline_sim::{Time, tr};
 use crate::playback::Driver;
 use crate::travel::Purpose;
 use crate::{
-    Controller, Direction, Effect, FocusTarget, Host, LabRequest, Selection, StoryMsg, StoryRequest,
+    Controller, Direction, DockButton, Effect, FocusTarget, Host, LabRequest, RunDisplay,
+    Selection, StoryMsg, StoryRequest,
 };
 
 /// How long *Play* stays at a stop: a fixed time, and a time for each word.
@@ -70,13 +71,29 @@ impl StoryState {
         };
 
         let shows_hint = request.is_bare() && !preferences.has_seen_hint;
-        StoryState {
+        let state = StoryState {
             has_bar: progress.is_some() && request != StoryRequest::None && host.is_none(),
             progress,
             shows_hint,
             is_first_visit: shows_hint,
             preferences,
+        };
+
+        if request == StoryRequest::Begin
+            && state.is_explored()
+            && let Some(setup) = state.playground(session)
+        {
+            session.begin_with(setup).expect("each lab's tests start its playground");
         }
+        state
+    }
+
+    /// Returns the setup with which *Explore* begins, unless the session shows an unchanged run with that setup.
+    fn playground(&self, session: &Session) -> Option<Setup> {
+        let progress = self.progress.as_ref()?;
+        let seed = progress.opening_seed();
+        let setup = progress.story().playground(session.lab(), seed).ok()?;
+        (setup != *session.setup() || session.inputs().len() > 0).then_some(setup)
     }
 
     fn is_explored(&self) -> bool {
@@ -159,9 +176,11 @@ impl Controller {
         self.story_progress().map(StoryProgress::position)
     }
 
-    /// Returns the dock's actions, and whether the first one continues the story.
-    pub fn offered_actions(&self, side: usize) -> (Vec<SuggestedAction>, bool) {
-        let mut actions = suggested_actions(self.session(side).lab(), &self.displays[side].scene);
+    /// Returns the dock's buttons, and whether the first one continues the story.
+    pub fn offered_actions(&self, side: usize) -> (Vec<DockButton>, bool) {
+        let mut actions = self.displays[side].buttons.clone();
+        actions
+            .retain(|it| !it.action.inputs.iter().any(|it| self.runs.would_erase_difference(it)));
         if self.story.has_bar {
             return (actions, false);
         }
@@ -171,8 +190,8 @@ impl Controller {
             Some(NextMove::Continue) => SuggestedAction::new(tr!("Next"), Vec::new()),
             _ => return (actions, false),
         };
-        actions.retain(|action| action.inputs != next.inputs && action.label != next.label);
-        actions.insert(0, next);
+        actions.retain(|it| it.action.inputs != next.inputs && it.action.label != next.label);
+        actions.insert(0, next.into());
         (actions, true)
     }
 
@@ -190,7 +209,17 @@ impl Controller {
                 self.jump_in_story(|it, session| it.return_to(stop, session))
             }
             StoryMsg::Restart => self.jump_in_story(StoryProgress::restart),
+            StoryMsg::OpenPlayground => {
+                self.handle_story(StoryMsg::Explore(true));
+                self.open_playground();
+                if !self.environment.reduces_motion && !self.playback.is_playing() {
+                    self.toggle_play();
+                }
+            }
             StoryMsg::Explore(explores) => {
+                if explores && position == 0 && self.followed_story().is_some() {
+                    self.open_playground();
+                }
                 self.story.preferences.explores = explores;
                 self.story.preferences.has_seen_hint |= self.story.is_first_visit;
                 self.effects.push(Effect::Remember(self.story.preferences));
@@ -204,6 +233,20 @@ impl Controller {
                 }
             }
         }
+    }
+
+    fn open_playground(&mut self) {
+        let Some(setup) = self.story.playground(self.session(0)) else { return };
+        let session = self.runs.session(0);
+        session.begin_with(setup).expect("each lab's tests start its playground");
+
+        let start = (session.position(), session.clock());
+        self.displays = RunDisplay::of_each(&self.runs);
+        self.playback.ticks = None;
+        self.playback.pace.forget_action();
+        self.effects.push(Effect::SessionReplaced);
+        self.note_new_run();
+        self.playback.initial_position = start;
     }
 
     pub(crate) fn dismiss_hint(&mut self) {

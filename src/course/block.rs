@@ -35,7 +35,8 @@ const FIGURE_OPTIONS: [&str; 4] = ["loop", "show", "chart", "sliders"];
 /// The options that name built-in content, in place of a text.
 const CONTENT_OPTIONS: [&str; 3] = ["learn", "compare", "lab"];
 /// The remaining options that are not frame options.
-const OTHER_OPTIONS: [&str; 7] = ["caption", "title", "height", "remember", "run", "view", "at"];
+const OTHER_OPTIONS: [&str; 8] =
+    ["versus", "caption", "title", "height", "remember", "run", "view", "at"];
 
 /// The kind of content in a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -173,15 +174,22 @@ impl Block {
         let lab = self.lab_id()?;
         let path = match self.content() {
             None if self.kind == Kind::Lesson => "learn".to_string(),
+            _ if self.option("versus").is_some() => format!("compare/{lab}"),
             None | Some(("lab", _)) => format!("lab/{lab}"),
             Some((page, id)) => format!("{page}/{}", encode(id)),
         };
 
-        let text = (self.kind != Kind::BuiltIn).then(|| ("script".to_string(), self.text.clone()));
-        let query = text.into_iter().chain(self.run.clone()).chain(self.frame_query());
+        let query = self.content_query().into_iter().chain(self.frame_query());
         let query: Vec<String> =
             query.map(|(name, value)| format!("{}={}", encode(&name), encode(&value))).collect();
         Ok(format!("/embed/{path}?{}", query.join("&")))
+    }
+
+    /// Returns the link parameters that describe the block's run, lesson or comparison.
+    fn content_query(&self) -> Vec<(String, String)> {
+        let text = (self.kind != Kind::BuiltIn).then(|| ("script".to_string(), self.text.clone()));
+        let versus = self.option("versus").map(|it| ("versus".to_string(), it.to_string()));
+        text.into_iter().chain(versus).chain(self.run.clone()).collect()
     }
 
     /// Returns an error in the line that has this option.
@@ -250,8 +258,10 @@ impl Block {
             "a block needs exactly one of these: a script, a lesson, `lab=ID`, `compare=ID` or `learn=ID`"
         } else if self.kind == Kind::Script && self.option("run").is_some() {
             "`run` cannot change a script: put the settings in its `lab` line"
-        } else if self.is_figure() && !self.has_script() {
-            "a lesson or a comparison cannot be a small figure: remove `ui=figure`, `loop`, `show`, `chart` and `sliders`"
+        } else if self.option("versus").is_some() && !self.has_script() {
+            "`versus` needs a script or `lab=ID`"
+        } else if self.is_figure() && (!self.has_script() || self.option("versus").is_some()) {
+            "a lesson or a comparison cannot be a small figure: remove `ui=figure`, `loop`, `show`, `chart`, `sliders` and `offer`"
         } else if self.is_figure() && self.option("ui").is_some_and(|ui| ui != "figure") {
             "`loop`, `show`, `chart`, `sliders` and `offer` need `ui=figure`"
         } else {

@@ -2,12 +2,14 @@
 
 mod chart;
 mod excerpt;
+mod scrubber;
 mod slider;
 
 use faultline_kit::Lab;
 use faultline_play::script::{self, Action, Script, ScriptError, TIME_MAX};
 use faultline_play::share::embed::Embed;
 use faultline_play::share::embed::options::Open;
+use faultline_play::share::link::{Link, Playhead};
 use faultline_play::{Halt, STEPS_PER_MOVE_MAX, Session};
 use faultline_sim::{Input, Panel, Scene, Span, Time};
 
@@ -16,6 +18,7 @@ use crate::lesson::Spotlight;
 use crate::prose::{self, split_names};
 
 pub use chart::Chart;
+pub use scrubber::Scrubber;
 pub use slider::Slider;
 
 /// Maximum number of sliders in a figure.
@@ -49,8 +52,8 @@ pub struct Figure {
     pub chart: Option<Chart>,
     /// Scenes from across the scripted run. They let the page choose one size for the whole run.
     pub preview: Vec<Scene>,
-    /// The time at which the figure starts.
-    pub start: Time,
+    /// The times that the reader can go to.
+    pub scrubber: Scrubber,
     /// The time at which the scripted run ends, if it is known.
     pub end: Option<Time>,
     script: Script,
@@ -60,7 +63,8 @@ pub struct Figure {
     settings: Vec<(String, u64)>,
     /// Whether the reader has done more than change parameters. The run then continues past its end.
     has_acted: bool,
-    has_ended: bool,
+    /// The time at which this run has met the script's `stop`, which the reader's parameters can move.
+    stopped_at: Option<Time>,
 }
 
 impl Figure {
@@ -85,7 +89,7 @@ impl Figure {
             sliders: read_sliders(block, &script).map_err(|why| block.error_in("sliders", why))?,
             chart: None,
             preview: Vec::new(),
-            start,
+            scrubber: Scrubber { start, end: start + window, marks: Vec::new() },
             end,
             script,
             embed,
@@ -94,7 +98,7 @@ impl Figure {
             shown: picture_parts(shown),
             settings: Vec::new(),
             has_acted: false,
-            has_ended: false,
+            stopped_at: None,
         };
 
         figure.compute_preview(window).map_err(|why| block.error_in("show", why))?;
@@ -114,7 +118,12 @@ impl Figure {
 
     /// Returns whether the run has reached its end.
     pub fn has_ended(&self) -> bool {
-        self.has_ended
+        self.session.clock() >= self.last_time() || self.session.position() >= RUN_STEPS_MAX
+    }
+
+    fn last_time(&self) -> Time {
+        let ends = self.embed.until.into_iter().chain(self.stopped_at);
+        ends.min().filter(|_| !self.has_acted).unwrap_or(TIME_MAX)
     }
 
     /// Returns whether the reader has changed the run, so that the script's captions may no longer be true.
@@ -122,10 +131,9 @@ impl Figure {
         !self.session.is_untouched()
     }
 
-    /// Returns the share of the scripted run that has been played, or `None` if the run has no end.
-    pub fn progress(&self) -> Option<f64> {
-        let length = self.end.filter(|_| !self.has_acted)?.since(self.start);
-        Some((self.session.clock().since(self.start).us() as f64 / length.us() as f64).min(1.0))
+    /// Returns the link that opens the present moment in the lab.
+    pub fn link(&self) -> Link {
+        Link { at: Some(Playhead::of(&self.session)), ..Link::of_run(&self.session, None) }
     }
 
     /// Returns all captions of the script.
@@ -153,26 +161,34 @@ impl Figure {
 
     /// Plays for `span` of simulated time, or until the run ends.
     pub fn advance(&mut self, span: Span) {
-        if self.has_ended {
+        if self.has_ended() {
             return;
         }
-        let until = self.embed.until.filter(|_| !self.has_acted).unwrap_or(TIME_MAX);
-        let span = span.min(until.since(self.session.clock()));
-        let halt = self.session.play_for(span, ADVANCE_STEPS_MAX).halt;
-        self.has_ended = (halt == Halt::Stop && !self.has_acted)
-            || self.session.clock() >= until
-            || self.session.position() >= RUN_STEPS_MAX;
+        let span = span.min(self.last_time().since(self.session.clock()));
+        if self.session.play_for(span, ADVANCE_STEPS_MAX).halt == Halt::Stop {
+            self.stopped_at = Some(self.session.clock());
+        }
+        self.scrubber.end = self.scrubber.end.max(self.session.clock());
     }
 
     /// Replays the script up to `time`, or up to its end.
     pub fn seek(&mut self, time: Time) {
         self.restart();
-        let count = if self.chart.is_some() { chart::POINTS_MAX } else { 1 };
-        let time = time.min(self.end.unwrap_or(TIME_MAX)).max(self.start);
-        let stride = Span(time.since(self.start).us() / count + 1);
-        while self.session.clock() < time && !self.has_ended {
+        self.scrub(time.min(self.end.unwrap_or(TIME_MAX)));
+    }
+
+    /// Moves to `time` in either direction, and keeps the reader's actions.
+    pub fn scrub(&mut self, time: Time) {
+        let time = time.max(self.scrubber.start);
+        if time < self.session.clock() {
+            self.session.seek_time(time);
+        }
+
+        let stride = self.chart.as_ref().map(|it| Span(it.window.us() / chart::POINTS_MAX + 1));
+        while self.session.clock() < time && !self.has_ended() {
             self.sample();
-            self.advance(stride.min(time.since(self.session.clock())));
+            let left = time.since(self.session.clock());
+            self.advance(stride.map_or(left, |it| it.min(left)));
         }
     }
 
@@ -187,13 +203,13 @@ impl Figure {
                 self.settings.push((name, value));
             } else {
                 self.has_acted = true;
-                self.has_ended = false;
             }
         }
 
-        if self.has_ended {
+        if self.has_ended() {
             self.restart();
         }
+        self.stopped_at = None;
         Ok(())
     }
 
@@ -201,7 +217,8 @@ impl Figure {
     pub fn restart(&mut self) {
         self.session = open(&self.script, &self.embed).expect("the same run has started before");
         self.has_acted = false;
-        self.has_ended = false;
+        self.stopped_at = None;
+        self.scrubber.end = self.end.unwrap_or(self.scrubber.end);
         for (name, value) in &self.settings {
             if self.session.param(name) != *value {
                 // A value that the lab rejects at the start keeps its default, which the slider then shows.
@@ -259,6 +276,10 @@ impl Figure {
             let scene = self.sample();
             self.preview.push(scene);
         }
+
+        let rest = self.scrubber.end.since(self.session.clock());
+        self.session.play_for(rest, STEPS_PER_MOVE_MAX / PREVIEW_INTERVALS);
+        self.scrubber.mark(self.session.captions().into_iter().map(|((_, time), _)| time));
 
         let mut panels = whole.iter().flat_map(|scene| &scene.nodes).flat_map(|node| &node.panels);
         if self.has_logs && !panels.any(|panel| matches!(panel, Panel::Log { .. })) {

@@ -12,6 +12,8 @@ pub struct Scenario {
     pub shows: &'static str,
     /// The source, in the script language.
     pub script: &'static str,
+    /// The heading under which it is listed. It is empty in a lab that has no groups.
+    pub group: &'static str,
 }
 
 impl Scenario {
@@ -25,7 +27,7 @@ impl Scenario {
     pub const fn from_file(id: &'static str, file: &'static str) -> Scenario {
         let (title, rest) = take_header(file, b"# title:");
         let (shows, script) = take_header(rest, b"# shows:");
-        Scenario { id, title, shows, script }
+        Scenario { id, title, shows, script, group: "" }
     }
 }
 
@@ -45,11 +47,18 @@ pub(crate) const fn take_header(text: &'static str, key: &[u8]) -> (&'static str
     (line.split_at(key.len()).1.trim_ascii(), rest)
 }
 
-/// Lists a lab's scenarios in order: `scenarios!["lost-reply"]` [reads](Scenario::from_file) `scenarios/lost-reply.txt`.
+/// Lists a lab's scenarios, the best first: `scenarios!["lost-reply"]` [reads](Scenario::from_file)
+/// `scenarios/lost-reply.txt`. A long list has groups: `scenarios! { "Elections": "split-vote", "pre-vote"; }`.
 #[macro_export]
 macro_rules! scenarios {
     ($($id:literal),* $(,)?) => {
-        &[$($crate::Scenario::from_file($id, include_str!(concat!("scenarios/", $id, ".txt")))),*]
+        $crate::scenarios! { "": $($id),*; }
+    };
+    ($($group:literal: $($id:literal),*;)*) => {
+        &[$($($crate::Scenario {
+            group: $group,
+            ..$crate::Scenario::from_file($id, include_str!(concat!("scenarios/", $id, ".txt")))
+        },)*)*]
     };
 }
 

@@ -32,6 +32,7 @@ pub mod moments;
 pub mod orders;
 pub mod pictures;
 pub mod played_script;
+pub mod questions;
 pub mod random_runs;
 pub mod ranges;
 pub mod setups;
@@ -156,6 +157,9 @@ macro_rules! lab_tests {
                 common_faults_have_the_expected_verdicts
                 every_scenario_states_its_verdicts
                 no_goal_or_selector_shadows_a_verdict
+            }
+            $crate::tests! { questions:
+                each_question_shows_its_difference
             }
             $crate::tests! { story:
                 each_press_of_the_story_makes_its_point

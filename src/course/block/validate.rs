@@ -76,6 +76,12 @@ fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, Sc
         (Kind::BuiltIn, _) => Vec::new(),
     };
 
+    if errors.is_empty() && block.option("versus").is_some() {
+        let request = compare::Request::read(lab.id, &block.content_query(), &[lab]);
+        let problems = request.and_then(|it| pair_problems(&it)).unwrap_or_else(|why| vec![why]);
+        errors.extend(problems.into_iter().map(|why| block.error_in("versus", why)));
+    }
+
     if errors.is_empty() && block.is_figure() {
         Figure::new(&block, lab)?;
         let script = block.script(lab)?;
@@ -85,4 +91,13 @@ fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, Sc
         }
     }
     Ok(errors)
+}
+
+/// Plays both runs of a pair. An action that only one of them can take would make the figure unfair.
+fn pair_problems(request: &compare::Request) -> Result<Vec<String>, String> {
+    let mut runs = compare::Runs::open(request)?;
+    while !runs.prepare(u64::MAX) {}
+
+    let skipped = Some(runs.score().skipped).filter(|it| !it.is_empty());
+    Ok(request.notices.iter().cloned().chain(skipped).collect())
 }

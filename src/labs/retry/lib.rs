@@ -167,6 +167,7 @@ pub static LAB: Lab = Lab {
     challenges: content::CHALLENGES,
     earlier: content::EARLIER,
     labels: &[
+        ("metric=calls", "calls to the database"),
         ("node=c1", "Users | the client"),
         ("node=s1", "Service | the service"),
         ("node=s2", "Second service | the second service"),

@@ -127,6 +127,10 @@ impl List {
             self.0.push(Message::new(one, "follows the story's figure").with_plural(several));
         }
 
+        for side in story.questions.iter().flat_map(|it| &it.sides) {
+            self.add(side.phrase, "name of a compared run; it also follows a number in a sentence");
+        }
+
         for part in &story.parts {
             self.add(part.result.unwrap_or_default(), "short label of a press's result");
             self.add(part.label, "main button");
@@ -155,6 +159,7 @@ impl List {
 
     fn add_scenarios(&mut self, lab: &'static Lab) {
         for scenario in lab.scenarios {
+            self.add(scenario.group, "heading of a group of scenarios");
             self.add(scenario.title, "title of a scenario");
             self.add(scenario.shows, "what the scenario shows");
             let mut captions = comments(scenario.script);

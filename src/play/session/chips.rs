@@ -44,7 +44,7 @@ enum RerunKind {
 }
 
 /// An action to reapply at a given time, possibly in a different run.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct ScheduledAction {
     pub(super) time: Time,
     pub(super) text: String,

@@ -55,6 +55,9 @@ pub use outcome::{
     RunTab, UndoResult, WhyLink,
 };
 pub use pacing::{Rhythm, Segment};
+pub(crate) use recast::Recast;
+pub use replay::PastActions;
+pub(crate) use replay::Replay;
 pub(crate) use runs::recording_line;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;

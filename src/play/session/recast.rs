@@ -1,9 +1,40 @@
 //! Decides which node of a new run takes the part of each node of an earlier run, since another node may lead.
 
-use faultline_sim::{Input, NodeId};
+use std::mem::discriminant;
+
+use faultline_kit::run_until;
+use faultline_sim::view::Envelope;
+use faultline_sim::{Input, Look, NodeId};
+
+use super::Session;
+
+/// The selector of the node whose role an action follows.
+pub(super) const LEADER: &str = "leader";
+
+/// The nodes of a run.
+#[derive(Clone, PartialEq)]
+pub(super) struct Cast {
+    nodes: Vec<NodeId>,
+    clients: Vec<NodeId>,
+}
+
+impl Cast {
+    pub fn of(session: &Session) -> Cast {
+        // A scene lists only the nodes that have started.
+        let mut run = session.run().snapshot();
+        run_until(&mut *run, session.clock());
+
+        let nodes = run.outline().nodes;
+        let clients = nodes.iter().filter(|it| it.view.look == Look::Client);
+        Cast {
+            nodes: nodes.iter().map(|it| it.id).collect(),
+            clients: clients.map(|it| it.id).collect(),
+        }
+    }
+}
 
 /// A one-to-one mapping from the nodes of an earlier run to those of a new one.
-pub(super) struct Recast {
+pub(crate) struct Recast {
     /// Each node of either run, and the node that takes its part.
     parts: Vec<(NodeId, NodeId)>,
     earlier_nodes: Vec<NodeId>,
@@ -13,20 +44,72 @@ pub(super) struct Recast {
 }
 
 impl Recast {
-    /// Begins with every node in its own part.
-    pub fn new(earlier_nodes: Vec<NodeId>, new_nodes: Vec<NodeId>) -> Recast {
-        let added = new_nodes.iter().filter(|node| !earlier_nodes.contains(node));
-        let parts = earlier_nodes.iter().chain(added).map(|node| (*node, *node)).collect();
-        Recast { parts, earlier_nodes, new_nodes, fixed: Vec::new() }
+    /// Begins with every node in its own part. New clients take the parts of those that are gone.
+    pub(super) fn new(earlier: &Cast, new: &Cast) -> Recast {
+        let added = new.nodes.iter().filter(|node| !earlier.nodes.contains(node));
+        let mut recast = Recast {
+            parts: earlier.nodes.iter().chain(added).map(|node| (*node, *node)).collect(),
+            earlier_nodes: earlier.nodes.clone(),
+            new_nodes: new.nodes.clone(),
+            fixed: Vec::new(),
+        };
+
+        let gone = earlier.clients.iter().filter(|it| !new.nodes.contains(it));
+        let added = new.clients.iter().filter(|it| !earlier.nodes.contains(it));
+        for (gone, added) in gone.zip(added) {
+            recast.pair(Some(*gone), Some(*added));
+        }
+        recast
+    }
+
+    /// Returns the mapping between two runs that have had the same actions, as it is at their playheads.
+    pub fn between(earlier: &Session, new: &Session) -> Recast {
+        let mut recast = Recast::new(&Cast::of(earlier), &Cast::of(new));
+        let mut others = new.inputs().take_while(|it| it.step < new.position()).peekable();
+
+        for own in earlier.inputs().take_while(|it| it.step < earlier.position()) {
+            while others.next_if(|it| it.time < own.time).is_some() {}
+            let is_alike = |input: &Input| discriminant(input) == discriminant(&own.input);
+            let Some(other) = others.next_if(|it| it.time == own.time && is_alike(&it.input))
+            else {
+                continue;
+            };
+
+            let groups = [&own.input, &other.input].map(|it| node_groups(it.clone()));
+            for (own, other) in groups[0].iter().zip(&groups[1]) {
+                recast.pair_groups(own, other);
+            }
+            recast.input(own.input.clone());
+        }
+
+        recast.pair(earlier.find(LEADER), new.find(LEADER));
+        recast
+    }
+
+    /// Gives each node of the earlier group a part in the new one, as far as that has nodes of the same kind.
+    fn pair_groups(&mut self, earlier: &[NodeId], new: &[NodeId]) {
+        for own in earlier {
+            let part = self.node(*own);
+            let is_free = |node: &&NodeId| earlier.iter().all(|it| self.node(*it) != **node);
+            let free = new.iter().filter(is_free).find(|it| is_same_kind(**it, part));
+            if !new.contains(&part) && self.new_nodes.contains(&part) || earlier.len() == 1 {
+                self.pair(Some(*own), free.copied());
+            }
+        }
     }
 
     /// Returns the node that takes an earlier node's part.
-    pub fn node(&self, earlier: NodeId) -> NodeId {
+    fn node(&self, earlier: NodeId) -> NodeId {
         self.parts.iter().find(|(own, _)| *own == earlier).map_or(earlier, |(_, new)| *new)
     }
 
-    /// Gives the new run's leader the part of the earlier run's leader, by exchanging two parts.
-    pub fn pair_leaders(&mut self, earlier: Option<NodeId>, new: Option<NodeId>) {
+    /// Returns a message as it would be sent in the new run.
+    pub fn message(&self, message: &Envelope) -> Envelope {
+        Envelope { from: self.node(message.from), to: self.node(message.to), ..message.clone() }
+    }
+
+    /// Gives a new node the part of an earlier one, by exchanging two parts.
+    pub(super) fn pair(&mut self, earlier: Option<NodeId>, new: Option<NodeId>) {
         let is_free = |index: &usize| !self.fixed.contains(&self.parts[*index].0);
         let one = self.parts.iter().position(|it| Some(it.0) == earlier).filter(is_free);
         let other = self.parts.iter().position(|it| Some(it.1) == new).filter(is_free);
@@ -50,24 +133,7 @@ impl Recast {
                 *node = self.node(*node);
                 return input;
             }
-            Input::Crash(node)
-            | Input::Restart(node)
-            | Input::Pause(node)
-            | Input::Resume(node)
-            | Input::Slow(node, _)
-            | Input::SlowDisk(node, _)
-            | Input::Skew(node, _)
-            | Input::Fault(node, _) => vec![node],
-            Input::Cut(from, to) | Input::Heal(from, to) | Input::Link(from, to, _) => {
-                vec![from, to]
-            }
-            Input::HealAll
-            | Input::Drop(_)
-            | Input::Duplicate(_)
-            | Input::Delay(..)
-            | Input::Hurry(_)
-            | Input::Corrupt(_)
-            | Input::Set(..) => Vec::new(),
+            other => faulted_nodes(other),
         };
 
         for node in nodes {
@@ -106,6 +172,40 @@ impl Recast {
         groups.retain(|group| !group.is_empty());
         // Without two sides, the earlier partition is kept, so that the reason for its rejection names a missing node.
         if groups.len() < 2 { earlier.to_vec() } else { groups }
+    }
+}
+
+/// Returns the nodes of a fault or of its repair.
+fn faulted_nodes(input: &mut Input) -> Vec<&mut NodeId> {
+    match input {
+        Input::Crash(node)
+        | Input::Restart(node)
+        | Input::Pause(node)
+        | Input::Resume(node)
+        | Input::Slow(node, _)
+        | Input::SlowDisk(node, _)
+        | Input::Skew(node, _)
+        | Input::Fault(node, _) => vec![node],
+        Input::Cut(from, to) | Input::Heal(from, to) | Input::Link(from, to, _) => vec![from, to],
+        Input::Partition(_)
+        | Input::Command(..)
+        | Input::Wipe(_)
+        | Input::FireTimer(..)
+        | Input::HealAll
+        | Input::Drop(_)
+        | Input::Duplicate(_)
+        | Input::Delay(..)
+        | Input::Hurry(_)
+        | Input::Corrupt(_)
+        | Input::Set(..) => Vec::new(),
+    }
+}
+
+/// Returns the groups of a partition, or else each node of a fault as a group of its own.
+fn node_groups(mut input: Input) -> Vec<Vec<NodeId>> {
+    match input {
+        Input::Partition(groups) => groups,
+        _ => faulted_nodes(&mut input).into_iter().map(|node| vec![*node]).collect(),
     }
 }
 

@@ -86,6 +86,19 @@ impl Session {
         Ok(before)
     }
 
+    /// Shows a new run with this setup, once it [works](Session::run_until_healthy). It takes the place of a session
+    /// in which nothing has been done.
+    pub fn begin_with(&mut self, setup: Setup) -> Result<(), String> {
+        if self.runs.len() == 1 && self.inputs().len() == 0 {
+            *self = Session::new(setup)?;
+        } else {
+            let script = Script { setup, lines: Vec::new(), digest: None };
+            self.open_run(&script, msg!("Explore").into()).map_err(|why| why.message)?;
+        }
+        self.run_until_healthy();
+        Ok(())
+    }
+
     /// Returns a session with only the current run, in which the future can be played without recording it here.
     pub(crate) fn copy(&self) -> Session {
         Session {

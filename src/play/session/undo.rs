@@ -126,6 +126,11 @@ impl Session {
         self.redo_stack.clear();
     }
 
+    /// Returns whether the current run has the action with this number.
+    pub(crate) fn has_action(&self, number: u32) -> bool {
+        self.runs[self.current_index].action_numbers.iter().any(|(_, it)| *it == number)
+    }
+
     // ---- internals ----
 
     /// Returns the run that the current run forked from, unless the learner has acted since the fork.

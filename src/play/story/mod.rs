@@ -16,6 +16,7 @@ use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Span};
 
+use crate::analysis::compare::Question;
 use crate::script::{Action, Line as ScriptLine, Trigger, change_setup};
 use crate::{Script, Session};
 
@@ -28,6 +29,10 @@ pub use written::Caption;
 pub struct Story {
     /// The settings of the opening that differ from the lab's defaults.
     pub settings: &'static str,
+    /// The further settings with which *Explore* begins.
+    pub playground: &'static str,
+    /// The questions of *What if…*.
+    pub questions: Vec<Question>,
     /// The first sentence of the opening, in English. It is empty in a story without an opening.
     pub problem: &'static str,
     /// The second sentence, which says how the mechanism solves the problem.
@@ -60,18 +65,8 @@ pub struct Part {
 impl Story {
     /// Parses the text of a lab's `story.txt`. An error names the line.
     pub fn parse(text: &'static str, lab: &'static Lab) -> Result<Story, String> {
-        let mut story = Story::default();
+        let mut story = Story::parse_head(text, lab)?;
         let (head, runs) = written::split_at_first_run(text);
-        for line in keyed::lines(head) {
-            match line? {
-                Line::Heading(heading) => return Err(heading.error("a story has no `[id]` lines")),
-                Line::Field(field) => {
-                    let key = if field.qualifier.is_empty() { field.key } else { "" };
-                    story.read_line(key, field.value).map_err(|why| field.error(why))?;
-                }
-            }
-        }
-
         story.read_runs(runs, head.matches('\n').count(), lab)?;
         match story.parts.iter().find(|part| part.captions.is_empty()) {
             Some(part) => Err(format!("“{}” needs a `say` line", part.label)),
@@ -79,17 +74,38 @@ impl Story {
         }
     }
 
+    /// Parses only the lines above the first run.
+    pub(crate) fn parse_head(text: &'static str, lab: &Lab) -> Result<Story, String> {
+        let mut story = Story::default();
+        for line in keyed::lines(written::split_at_first_run(text).0) {
+            match (line?, story.questions.last_mut()) {
+                (Line::Heading(heading), _) => story.questions.push(Question::new(heading)),
+                (Line::Field(field), Some(question)) => {
+                    question.read_field(&field, lab).map_err(|why| field.error(why))?;
+                }
+                (Line::Field(field), None) => {
+                    let key = if field.qualifier.is_empty() { field.key } else { "" };
+                    story.read_line(key, field.value).map_err(|why| field.error(why))?;
+                }
+            }
+        }
+
+        story.questions.iter().try_for_each(Question::check)?;
+        Ok(story)
+    }
+
     fn read_line(&mut self, key: &str, value: &'static str) -> Result<(), String> {
         match key {
             "press" => return Err("add a line such as `lab raft seed=42` above the first press".into()),
             "setup" => self.settings = value,
+            "explore" => self.playground = value,
             "problem" => self.problem = value,
             "mechanism" => self.mechanism = value,
             "figure" => self.measure.title = value,
             "value" => self.measure.value = value,
             "of" => self.measure.total = Some(value),
             "unit" => self.measure.unit = Some(value),
-            _ => return Err("expected `setup:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:` or a line such as `lab raft seed=42`".into()),
+            _ => return Err("expected `setup:`, `explore:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:`, `[question]` or a line such as `lab raft seed=42`".into()),
         }
         Ok(())
     }
@@ -102,11 +118,19 @@ impl Story {
     /// Returns the working system with which a lab's story begins.
     pub fn opening(lab: &'static Lab, seed: u64) -> Result<Session, String> {
         let mut setup = Setup::new(lab, seed);
-        let story = Story::parse(setup.start()?.story(), lab)?;
+        let story = Story::parse_head(setup.start()?.story(), lab)?;
         change_setup(&mut setup, story.settings)?;
         let mut session = Session::new(setup)?;
         session.run_until_healthy();
         Ok(session)
+    }
+
+    /// Returns the setup with which *Explore* begins.
+    pub fn playground(&self, lab: &'static Lab, seed: u64) -> Result<Setup, String> {
+        let mut setup = Setup::new(lab, seed);
+        change_setup(&mut setup, self.settings)?;
+        change_setup(&mut setup, self.playground)?;
+        Ok(setup)
     }
 
     /// Plays a lab's whole story, and calls `visit` at each stop.

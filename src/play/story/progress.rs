@@ -150,6 +150,11 @@ impl StoryProgress {
         }
     }
 
+    /// Returns the seed of the run with which the lab opened.
+    pub fn opening_seed(&self) -> u64 {
+        self.stops[0].setup.seed
+    }
+
     /// Returns the story.
     pub fn story(&self) -> &Story {
         &self.story

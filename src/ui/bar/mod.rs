@@ -13,7 +13,7 @@ use faultline_play::RunTab;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
-use crate::route::{course_hash, is_framed, lab_hash, learn_hash, talk_hash, teach_hash};
+use crate::route::{course_hash, is_framed, learn_hash, talk_hash, teach_hash};
 use crate::settings::Settings;
 use crate::state::{
     ComparisonMsg, Dialog, Edit, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab,
@@ -43,8 +43,8 @@ pub enum PlayerContent {
         title: String,
         /// Title and URL of each scenario, and whether it is the current scenario.
         scenarios: Vec<(&'static str, String, bool)>,
-        /// Whether the comparison was opened from a lab. If so, closing the comparison returns to that lab.
-        is_opened_from_lab: bool,
+        /// Whether the comparison replays the learner's run, which can be started again.
+        is_own_run: bool,
     },
 }
 
@@ -96,7 +96,6 @@ pub fn Bar(props: &BarProps) -> Html {
                     { Icon::Book.html() }{ tr!("Lesson") }
                 </a>
             }
-            { props.back_button().filter(|_| has_room) }
             { experiments.filter(|_| has_room).map(|items| menu(Icon::Flask, tr!("Experiments"), items)) }
             { share.filter(|_| is_wide).map(|items| menu(Icon::Share, tr!("Share"), items)) }
             { main_menu(&props.settings, &props.set_settings, first, props.reference_items()) }
@@ -148,7 +147,7 @@ impl BarProps {
                 );
                 (label(translate(listed.title), &detail), html! { <Picker lab={self.lab} /> })
             }
-            PlayerContent::Comparison { title, scenarios, .. } => {
+            PlayerContent::Comparison { title, scenarios, is_own_run } => {
                 let chosen = scenarios.iter().find(|(.., is_chosen)| *is_chosen);
                 let detail = chosen.map_or(title.clone(), |(name, ..)| {
                     tr!("{label}: {value}", label = title, value = translate(name))
@@ -163,6 +162,12 @@ impl BarProps {
                                 self.dispatch_on_click(|| Msg::from(PlaybackMsg::ToTime(Default::default())))
                             )
                         }
+                        if *is_own_run {
+                            {
+                                MenuItem::new(Icon::Reset, tr!("Start this run again"))
+                                    .into_button(self.dispatch_on_click(|| Msg::from(PlaybackMsg::Reset)))
+                            }
+                        }
                     </>
                 };
 
@@ -171,30 +176,6 @@ impl BarProps {
         };
 
         html! { <Menu class="picker" button="button" {label}>{ items }</Menu> }
-    }
-
-    fn back_button(&self) -> Option<Html> {
-        let PlayerContent::Comparison { is_opened_from_lab, .. } = self.subject else {
-            return None;
-        };
-
-        Some(if is_opened_from_lab {
-            html! {
-                <button
-                    type="button"
-                    class="button quiet"
-                    onclick={self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close))}
-                >
-                    { Icon::Back.html() }{ tr!("Back to the lab") }
-                </button>
-            }
-        } else {
-            html! {
-                <a class="button quiet" href={format!("#{}", lab_hash(self.lab.id))}>
-                    { tr!("To {lab}", lab = translate(self.lab.title)) }
-                </a>
-            }
-        })
     }
 
     fn experiment_items(&self) -> Option<Html> {
@@ -230,11 +211,6 @@ impl BarProps {
                             .with_description(tr!("Check all runs of a small setup"))
                             .into_button(self.open_dialog_callback(Dialog::OrderSearch))
                     }
-                }
-                {
-                    MenuItem::new(Icon::Columns, tr!("Compare"))
-                        .with_description(tr!("The same faults, other code or settings"))
-                        .into_button(self.open_dialog_callback(Dialog::Compare))
                 }
                 {
                     MenuItem::new(Icon::BarChart, tr!("Run many seeds"))
@@ -295,14 +271,8 @@ impl BarProps {
         match &self.subject {
             PlayerContent::Lab { .. } => None,
             PlayerContent::Lesson(_, items) => Some(items.clone()),
-            PlayerContent::Comparison { is_opened_from_lab, .. } => Some(html! {
+            PlayerContent::Comparison { .. } => Some(html! {
                 <>
-                    if *is_opened_from_lab && self.layout == Layout::Phone {
-                        {
-                            MenuItem::new(Icon::Back, tr!("Back to the lab"))
-                                .into_button(self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::Close)))
-                        }
-                    }
                     { panel(Icon::Eye, tr!("State of each run"), Tab::Inspector) }
                     { panel(Icon::Question, tr!("Why did this happen?"), Tab::Why) }
                 </>

@@ -55,8 +55,11 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
         let labs = catalogue::listing().iter().filter(|it| matches(&[it.title, it.section, it.id]));
         let labs = labs
             .map(|it| MenuItem::new(Icon::Flask, translate(it.title)).into_link(&lab_hash(it.id)));
-        let scenarios =
-            lab.scenarios.iter().filter(|it| matches(&[it.title, it.shows])).map(scenario);
+        let scenarios = lab
+            .scenarios
+            .iter()
+            .filter(|it| matches(&[it.title, it.shows, it.group]))
+            .map(scenario);
         labs.chain(scenarios).collect::<Vec<_>>()
     };
 
@@ -74,7 +77,7 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
         )
     });
 
-    let count = if *shows_all { usize::MAX } else { SCENARIOS_SHOWN };
+    let count = lab.scenarios.len().min(if *shows_all { usize::MAX } else { SCENARIOS_SHOWN });
     html! {
         <>
             <label class="search">
@@ -92,8 +95,14 @@ pub fn Picker(&PickerProps { lab, current_scenario, ref restart }: &PickerProps)
                 <div>
                     { crate::sequence::menu_items(lab.id, &progress, (current_scenario == Some("")).then_some(story)) }
                 </div>
-                <p class="eyebrow">{ tr!("Scenarios") }</p>
-                <div>{ for lab.scenarios.iter().take(count).map(scenario) }</div>
+                <div>
+                    for group in lab.scenarios[..count].chunk_by(|one, next| one.group == next.group) {
+                        <p class="eyebrow">
+                            { if *shows_all && !group[0].group.is_empty() { translate(group[0].group) } else { tr!("Scenarios") } }
+                        </p>
+                        <div>{ for group.iter().map(scenario) }</div>
+                    }
+                </div>
                 if lab.scenarios.len() > SCENARIOS_SHOWN {
                     <button type="button" class="item stays" aria-expanded={shows_all.to_string()} onclick={show_all}>
                         { Icon::Down.html() }

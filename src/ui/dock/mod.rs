@@ -6,12 +6,13 @@ mod settings;
 mod story;
 mod verbs;
 mod waiting;
+mod what_if;
 
 use yew::prelude::{
     Callback, Html, MouseEvent, PointerEvent, Properties, classes, component, html, use_mut_ref,
 };
 
-use faultline_controller::Shared;
+use faultline_controller::{DockButton, Shared};
 use faultline_play::RunId;
 use faultline_play::explain::names::labels::input_label;
 use faultline_play::share::embed::options::Action;
@@ -22,7 +23,7 @@ use faultline_sim::{Input, Scene, msg, tr};
 use crate::allowed::AllowedActions;
 use crate::browser;
 use crate::number::px;
-use crate::state::{Edit, Layout, Msg, PartitionDraft, PartitionEdit, StoryMsg};
+use crate::state::{ComparisonMsg, Edit, Layout, Msg, PartitionDraft, PartitionEdit, StoryMsg};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
 
@@ -32,6 +33,7 @@ use settings::InlineSettings;
 pub use story::{StoryBar, invitation};
 pub use verbs::{VerbRow, Verbs};
 pub use waiting::WaitingControls;
+pub use what_if::WhatIf;
 
 /// The label of the button that opens the partition editor, unless a suggested action has the same one.
 const SPLIT: &str = msg!("Split the network");
@@ -47,8 +49,12 @@ pub struct DockProps {
     pub tools: Option<Html>,
     /// The controls of the manual network.
     pub moves: Option<Html>,
-    /// The actions that the lab suggests now, the most instructive first.
-    pub suggested_actions: Vec<SuggestedAction>,
+    /// The actions that the lab suggests now, in their places.
+    pub buttons: Vec<DockButton>,
+    /// The menu of questions, if the learner may ask any.
+    pub what_if: Option<WhatIf>,
+    /// Whether the dock has a button that closes a comparison.
+    pub leaves_comparison: bool,
     /// Whether the first suggested action is the next press of the lab's story.
     pub is_story: bool,
     /// Whether the dock replaces the story's bar, and has a button that returns to it.
@@ -82,7 +88,7 @@ pub fn Dock(props: &DockProps) -> Html {
 
     let mut props = props.clone();
     if is_kept {
-        props.suggested_actions.clone_from(&shown.borrow().suggested_actions);
+        props.buttons.clone_from(&shown.borrow().buttons);
         props.is_story = shown.borrow().is_story;
     }
 
@@ -95,8 +101,7 @@ pub fn Dock(props: &DockProps) -> Html {
         (None, None) => ("idle", props.render_suggestions()),
         // A task's buttons stay visible while something is selected.
         (None, Some(verbs)) if props.is_task => {
-            let offers =
-                props.suggested_actions.iter().map(|action| props.action_button(action, false));
+            let offers = props.buttons.iter().map(|button| props.action_button(button, false));
             ("busy", html! { <>{ verbs.render() }<>{ for offers }</>{ props.moves.clone() }</> })
         }
         (None, Some(verbs)) => ("busy", verbs.render()),
@@ -133,8 +138,13 @@ impl DockProps {
         self.dispatch.reform(move |_| msg())
     }
 
+    /// Returns the actions that the lab suggests now.
+    fn actions(&self) -> impl Iterator<Item = &SuggestedAction> {
+        self.buttons.iter().filter(|it| it.is_offered).map(|it| &it.action)
+    }
+
     fn on_action(&self, act: &SuggestedAction, is_main: bool) -> Callback<MouseEvent> {
-        if self.is_story && self.suggested_actions.first() == Some(act) {
+        if self.is_story && self.actions().next() == Some(act) {
             return self.on_click(|| Msg::from(StoryMsg::Advance));
         }
         let inputs = act.inputs.clone();
@@ -145,38 +155,54 @@ impl DockProps {
     /// Returns whether the first two actions fit side by side on a phone, each on at most two lines.
     fn two_labels_fit_phone(&self) -> bool {
         const CHARACTERS_MAX: usize = 48;
-        self.suggested_actions
-            .iter()
-            .take(2)
-            .map(|action| action.label.chars().count())
-            .sum::<usize>()
+        self.actions().take(2).map(|action| action.label.chars().count()).sum::<usize>()
             <= CHARACTERS_MAX
     }
 
     /// Returns how many suggested actions get a button, and whether "Split the network" does.
     fn button_counts(&self) -> (usize, bool) {
         let is_ring = self.scene.shows_network();
+        let has_way_back = self.has_story_bar || self.leaves_comparison;
         // "Split the network" gets its own button only if the stage shows the network.
         match self.layout {
-            _ if self.is_task => (self.suggested_actions.len(), true),
+            _ if self.is_task => (self.buttons.len(), true),
             _ if self.tools.is_some() => (usize::from(self.is_story), false),
             _ if self.moves.is_some() => (1 + usize::from(self.layout == Layout::Wide), false),
-            Layout::Wide => (if is_ring && !self.has_story_bar { 3 } else { 2 }, is_ring),
-            Layout::Medium => (2, is_ring),
-            Layout::Phone if self.has_story_bar || !self.two_labels_fit_phone() => (1, false),
-            Layout::Phone => (2, is_ring && self.suggested_actions.len() < 2),
+            Layout::Wide if is_ring => (3, !has_way_back || self.buttons.len() < 3),
+            Layout::Wide => (2, false),
+            Layout::Medium => (2, is_ring && !has_way_back),
+            Layout::Phone if has_way_back || self.what_if.is_some() => (1, false),
+            Layout::Phone if !self.two_labels_fit_phone() => (1, false),
+            Layout::Phone => (2, is_ring && self.actions().count() < 2),
         }
     }
 
     /// Renders the suggested actions and the settings. Items that do not fit go into its menu.
     fn render_suggestions(&self) -> Html {
         let (count, shows_split) = self.button_counts();
-        let (shown, others) =
-            self.suggested_actions.split_at(count.min(self.suggested_actions.len()));
-        let is_main = |act: &SuggestedAction| self.is_story || action_icon(act) == Icon::Bolt;
+        // A single place is too valuable for a disabled button.
+        let mut buttons: Vec<_> =
+            self.buttons.iter().filter(|it| it.is_offered || count > 1).collect();
+
+        // A repair is in view even if its fault came from the menu.
+        let is_repair = |it: &&DockButton| {
+            it.is_offered && matches!(action_icon(&it.action), Icon::Check | Icon::Restart)
+        };
+        if let Some(index) = buttons.iter().position(is_repair)
+            && (1..=index).contains(&count)
+            && !self.is_story
+        {
+            buttons.swap(count - 1, index);
+        }
+
+        let (shown, others) = buttons.split_at(count.min(buttons.len()));
+        let others = others.iter().filter(|it| it.is_offered).map(|it| &it.action);
+        let is_main = |it: &&DockButton| {
+            it.is_offered && (self.is_story || action_icon(&it.action) == Icon::Bolt)
+        };
         let breaking = if !self.is_task { shown.iter().position(is_main) } else { None };
         let split = self.on_click(|| Msg::from(Edit::Partition(PartitionEdit::ToggleEditor)));
-        let offers_split = self.suggested_actions.iter().any(|act| {
+        let offers_split = self.actions().any(|act| {
             matches!(act.inputs[..], [Input::Partition(ref groups)] if groups.iter().all(|it| it.len() > 1))
         });
         let split_label = if offers_split { tr!("Choose groups") } else { translate(SPLIT) };
@@ -184,9 +210,9 @@ impl DockProps {
         let heal = SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]);
         let heal = (is_cut
             && self.allowed.includes(&Input::HealAll)
-            && self.suggested_actions.iter().all(|action| action.inputs != heal.inputs))
+            && self.actions().all(|action| action.inputs != heal.inputs))
         .then_some(heal);
-        let items = others.iter().chain(&heal).map(|act| {
+        let items = others.chain(&heal).map(|act| {
             html! {
                 <div class={action_class(act)}>
                     { MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act, false)) }
@@ -196,8 +222,8 @@ impl DockProps {
         let items: Vec<Html> = items.collect();
         let is_wide = self.layout == Layout::Wide;
         let switch = self.settings.render_network_switch();
-        let in_dock =
-            if is_wide && self.moves.is_none() { 2 - usize::from(switch.is_some()) } else { 0 };
+        let has_room = is_wide && self.moves.is_none() && !self.leaves_comparison;
+        let in_dock = if has_room { 2 - usize::from(switch.is_some()) } else { 0 };
         let has_settings = self.settings.has_settings_for_menu(in_dock);
 
         html! {
@@ -221,6 +247,7 @@ impl DockProps {
                         { Icon::Split.html() }<span>{ split_label }</span>
                     </button>
                 }
+                { self.what_if.as_ref().map(|it| it.render(&self.dispatch)) }
                 <InlineSettings settings={self.settings.clone()} {in_dock} />
                 { switch.clone().filter(|_| is_wide) }
                 if has_settings || !items.is_empty() || !shows_split {
@@ -236,6 +263,12 @@ impl DockProps {
                     </Menu>
                 }
                 if self.has_story_bar { { self.story_button() } }
+                if self.leaves_comparison {
+                    <button type="button" class="button quiet to-story"
+                        onclick={self.on_click(|| Msg::Comparison(ComparisonMsg::Close))}>
+                        { tr!("Back to one run") }
+                    </button>
+                }
             </>
         }
     }
@@ -252,7 +285,8 @@ impl DockProps {
         }
     }
 
-    fn action_button(&self, act: &SuggestedAction, is_main: bool) -> Html {
+    fn action_button(&self, button: &DockButton, is_main: bool) -> Html {
+        let act = &button.action;
         // A narrow dock hides what the label adds to the plain action, as in "Kill n4, the leader".
         let plain = act.inputs.first().map(|it| input_label(self.settings.lab, it));
         let added = plain.and_then(|plain| act.label.strip_prefix(&plain));
@@ -263,7 +297,8 @@ impl DockProps {
         let label = &act.label[..act.label.len() - qualifier.len()];
         html! {
             <button type="button" class={classes!("button", "offered", is_main.then_some("break"), action_class(act))}
-                onclick={self.on_action(act, is_main)} title={act.label.clone()} aria-label={act.label.clone()}>
+                disabled={!button.is_offered} onclick={self.on_action(act, is_main)}
+                title={act.label.clone()} aria-label={act.label.clone()}>
                 { action_icon(act).html() }
                 <span>{ label.to_string() }<span class="qualifier">{ qualifier.to_string() }</span></span>
             </button>

@@ -47,9 +47,16 @@ impl StoryBar<'_> {
                 if has_buttons {
                     <div class="moves">{ self.render_play() }{ self.render_back() }{ self.render_button() }</div>
                 }
-                <button type="button" class="button quiet explore" onclick={self.on_click(StoryMsg::Explore(true))}>
-                    { Icon::Sliders.html() }{ tr!("Explore") }
-                </button>
+                if self.state.next == NextMove::End {
+                    <button type="button" class="button explore play-yourself"
+                        onclick={self.on_click(StoryMsg::OpenPlayground)}>
+                        { Icon::Bolt.html() }{ tr!("Break it yourself") }
+                    </button>
+                } else {
+                    <button type="button" class="button quiet explore" onclick={self.on_click(StoryMsg::Explore(true))}>
+                        { Icon::Sliders.html() }{ tr!("Explore") }
+                    </button>
+                }
             </div>
         }
     }

@@ -1,6 +1,7 @@
 //! A small figure in a frame. It plays while it is visible, and has none of the player's panels, keys or downloads.
 
 mod requests;
+mod scrubber;
 mod view;
 
 use std::cell::RefCell;
@@ -8,14 +9,14 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
-use yew::prelude::{Callback, Component, Context, Html, Properties};
+use yew::prelude::{AttrValue, Callback, Component, Context, Html, Properties};
 
 use faultline_controller::{HostMessage, PacedHeadline, Shared};
 use faultline_course::block::Block;
 use faultline_course::figure::Figure;
 use faultline_picture::height_range;
 use faultline_play::share::embed::Public;
-use faultline_sim::Span;
+use faultline_sim::{Span, Time};
 
 use super::channel::{self, Channel};
 
@@ -45,6 +46,8 @@ pub struct FigurePage {
     view: RunView,
     headline: PacedHeadline,
     channel: Channel,
+    /// The address of the run in the lab.
+    link: AttrValue,
     /// Whether playback is on. Time advances only while the figure is also visible.
     is_playing: bool,
     is_visible: bool,
@@ -67,6 +70,10 @@ pub enum FigureMsg {
     Visibility(bool),
     Resized(f64, f64),
     TogglePlayback,
+    /// Pauses at this time.
+    Scrub(Time),
+    /// The reader is about to follow the link to the lab, which must lead to this moment.
+    UpdateLink,
     Reset,
     /// Performs actions in script syntax.
     Act(String),
@@ -89,6 +96,7 @@ impl Component for FigurePage {
         let mut page = FigurePage {
             view: RunView::new(&figure.session),
             headline: PacedHeadline::new(&figure.session, &figure.session.scene()),
+            link: address_in_lab(&figure),
             figure,
             channel: Channel::new(embed.origin, embed.id.unwrap_or_default()),
             is_playing: block.option("play") != Some("0") && !browser::prefers_reduced_motion(),
@@ -124,6 +132,11 @@ impl Component for FigurePage {
             FigureMsg::Visibility(is_visible) => self.is_visible = is_visible,
             FigureMsg::Resized(width, height) => needs_render = self.resize(width, height),
             FigureMsg::TogglePlayback => self.set_playing(!self.is_playing),
+            FigureMsg::Scrub(time) => {
+                self.figure.scrub(time);
+                self.is_playing = false;
+            }
+            FigureMsg::UpdateLink => self.link = address_in_lab(&self.figure),
             FigureMsg::Reset => self.reset(),
             // The figure itself shows why an action was rejected.
             FigureMsg::Act(actions) => drop(self.act(&actions)),
@@ -169,6 +182,10 @@ impl Component for FigurePage {
             self.channel.broadcast(Public::Ready { version, lab });
         }
     }
+}
+
+fn address_in_lab(figure: &Figure) -> AttrValue {
+    format!("#{}", figure.link().hash()).into()
 }
 
 impl FigurePage {

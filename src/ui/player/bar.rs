@@ -56,7 +56,7 @@ impl Player {
         PlayerContent::Comparison {
             title: self.comparison_title(),
             scenarios,
-            is_opened_from_lab: self.controller.has_suspended_lab(),
+            is_own_run: self.controller.has_suspended_lab() && self.controller.runs().is_replay(),
         }
     }
 }

@@ -1,39 +1,105 @@
-//! Loads the code for comparisons, and shares a comparison as a link or a frame.
+//! Loads the code for comparisons, chooses their layout, and shares a comparison as a link or a frame.
 
 use wasm_bindgen_futures::spawn_local;
 
 use faultline_play::share::embed::{Frame, SNIPPETS};
 
-use crate::browser;
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE};
-use crate::route::compare_hash;
-use crate::state::{ComparisonMsg, Copied, Dialog, Msg, NotifyMsg};
+use crate::route::{compare_hash, is_framed};
+use crate::state::{ComparisonMsg, Copied, Dialog, Layout, Msg, NotifyMsg};
+use crate::{browser, labs};
 
 use super::{COMPARE, Player, Redraw};
 
 /// Height of an embedded comparison in pixels, enough for the stages and the diagrams.
 const FRAME_HEIGHT: u32 = 900;
 
+/// Real time for which runs are prepared between two renders, in milliseconds.
+const PREPARATION_MS: f64 = 45.0;
+
+/// The room that a window has for compared runs.
+#[derive(Clone, Copy, PartialEq)]
+pub enum ComparisonRoom {
+    /// One picture, and a switch.
+    Single,
+    /// Narrow pictures, below their names and numbers.
+    Narrow,
+    /// Wide pictures, with little height for anything else.
+    Short,
+    /// Everything at its full size.
+    Full,
+}
+
+impl ComparisonRoom {
+    pub fn of_window() -> ComparisonRoom {
+        let (width, height) = browser::viewport_rem();
+        match Layout::for_width(width) {
+            // The text column of a course page has room for a pair.
+            Layout::Phone if !is_framed() || width < 35.0 => ComparisonRoom::Single,
+            Layout::Phone | Layout::Medium => ComparisonRoom::Narrow,
+            // A frame's height follows its content, so it must not choose the content.
+            Layout::Wide if is_framed() || height < 52.0 => ComparisonRoom::Short,
+            Layout::Wide => ComparisonRoom::Full,
+        }
+    }
+
+    /// Returns the name in the style sheets.
+    pub fn id(self) -> &'static str {
+        match self {
+            ComparisonRoom::Single => "single",
+            ComparisonRoom::Narrow => "narrow",
+            ComparisonRoom::Short => "short",
+            ComparisonRoom::Full => "full",
+        }
+    }
+}
+
 impl Player {
     /// Handles a comparison message, downloading the comparison chunk first if necessary.
     pub fn handle_comparison(&mut self, msg: ComparisonMsg) {
         self.redraw = Redraw::All;
         let is_one_run = self.controller.comparison().is_none() && self.session(0).runs().len() < 2;
+        let mut chunks: Vec<&'static dyn AnyChunk> = vec![&COMPARE];
+        if let ComparisonMsg::Ask(question) = &msg {
+            let labs = question.sides.iter().filter_map(|it| labs::find(it.lab));
+            chunks.extend(labs.map(|lab| lab as &dyn AnyChunk));
+        }
+
         match msg {
-            ComparisonMsg::CompareSavedRuns if is_one_run => self.open_dialog(Dialog::Compare),
-            ComparisonMsg::Close if !self.controller.has_suspended_lab() => {}
-            msg if COMPARE.is_loaded() => self.send(0, (COMPARE.get().message)(msg)),
+            ComparisonMsg::CompareSavedRuns if is_one_run => {
+                self.open_dialog(Dialog::ChangeSettings)
+            }
+            ComparisonMsg::Close if self.controller.comparison().is_none() => {}
+            ComparisonMsg::Close if self.host.is_some() && !self.controller.has_suspended_lab() => {
+            }
+            msg if chunks.iter().all(|it| it.is_loaded()) => self.send_and_prepare(msg),
             msg => {
                 // An open dialog stays until the comparison replaces the lab, so nobody begins to use a page that is about to go.
                 let dispatch = self.dispatch(0);
                 spawn_local(async move {
-                    dispatch.emit(if COMPARE.fetch().await {
-                        Msg::Comparison(msg)
-                    } else {
-                        Msg::Notify(NotifyMsg::ShowError(LOAD_ERROR_MESSAGE.to_string()))
-                    });
+                    for chunk in chunks {
+                        if !chunk.fetch().await {
+                            return dispatch.emit(Msg::Notify(NotifyMsg::ShowError(
+                                LOAD_ERROR_MESSAGE.into(),
+                            )));
+                        }
+                    }
+                    dispatch.emit(Msg::Comparison(msg));
                 });
             }
+        }
+    }
+
+    /// Sends a message, and prepares the runs for as long as the page can wait.
+    fn send_and_prepare(&mut self, msg: ComparisonMsg) {
+        let until = browser::now_ms() + PREPARATION_MS;
+        if !matches!(msg, ComparisonMsg::RunTimeSlice) {
+            self.url_state.mark_stale();
+        }
+
+        self.send(0, (COMPARE.get().message)(msg));
+        while self.controller.is_preparing() && browser::now_ms() < until {
+            self.send(0, (COMPARE.get().message)(ComparisonMsg::RunTimeSlice));
         }
     }
 

@@ -1,32 +1,40 @@
-//! The comparison page: the points of divergence, the stages and diagrams side by side, and the tables.
+//! The comparison page: the score, the stages and diagrams side by side, and the tables.
 
-use yew::prelude::{Context, Html, MouseEvent, html};
+use yew::prelude::{Context, Html, MouseEvent, classes, html};
 
 use faultline_controller::ComparisonState;
-use faultline_play::analysis::compare::{Health, Kind, NOT_APPLICABLE, story_for};
+use faultline_play::analysis::compare::{Kind, NOT_APPLICABLE, story_for};
 use faultline_play::explain::names::words::format_clock;
+use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 
 use crate::highlight;
-use crate::state::{ComparisonMsg, Layout, Msg, PlaybackMsg};
-use crate::widgets::{Icon, render_prose};
+use crate::number::decimal;
+use crate::state::{Layout, Msg, PlaybackMsg, SelectionMsg};
+use crate::widgets::Icon;
 
 use super::Player;
+use super::comparison::ComparisonRoom;
+use super::page::render_claim;
 
 impl Player {
     pub fn comparison_page(&self, ctx: &Context<Player>) -> Html {
         let Some(comparison_state) = self.controller.comparison() else { return html! {} };
         let count = self.views.len();
+        let is_phone = self.window_state.layout == Layout::Phone;
+        let runs = self.controller.runs();
+        let has_tables =
+            self.panels.is_side_panel_open || !runs.is_replay() && runs.question().is_none();
+        let is_shown =
+            |side: &usize| !self.has_switch() || *side == self.controller.selection().selected_run;
 
         html! {
             <div
                 key={format!("runs {}", ctx.props().settings.language_changes)}
-                class={yew::classes!(
-                    "compare", "lab", (self.window_state.layout == crate::state::Layout::Phone).then_some("is-phone")
-                )}
+                class={classes!("compare", "lab", is_phone.then_some("is-phone"))}
                 data-layout={self.window_state.layout.id()}
-                data-count={count.to_string()}
+                data-room={self.window_state.comparison_room.id()}
                 data-inside={self.panels.is_side_panel_open.to_string()}
                 data-playing={self.controller.playback().is_playing().to_string()}
             >
@@ -35,8 +43,9 @@ impl Player {
                     <h1 class="unseen">{ self.comparison_title() }</h1>
                     <div class="compare-screen">
                         { self.comparison_header(comparison_state) }
-                        <div class="compare-sides">
-                            { for (0..count).map(|side| self.run_column(comparison_state, side)) }
+                        if self.has_switch() { { self.render_switch(comparison_state) } }
+                        <div class="compare-sides" data-preparing={self.controller.is_preparing().to_string()}>
+                            { for (0..count).filter(is_shown).map(|side| self.run_column(comparison_state, side)) }
                         </div>
                         <section
                             class="compare-dock"
@@ -47,7 +56,7 @@ impl Player {
                             { self.render_dock() }
                         </section>
                     </div>
-                    { self.render_comparison_tables(comparison_state) }
+                    if has_tables { { self.render_comparison_tables(comparison_state) } }
                 </main>
                 { self.render_timeline() }
                 if self.panels.dialog.is_none() { { self.render_toasts() } }
@@ -56,75 +65,75 @@ impl Player {
         }
     }
 
-    /// Renders the comparison's description, and buttons that seek to where the runs diverge.
+    fn has_switch(&self) -> bool {
+        self.window_state.comparison_room == ComparisonRoom::Single
+    }
+
+    /// Renders the sentence that states the score, and what else a reader must know about the runs.
     fn comparison_header(&self, comparison_state: &ComparisonState) -> Html {
-        let result = if self.controller.is_preparing() {
-            None
+        let runs = self.controller.runs();
+        let ComparisonState { request, score, .. } = comparison_state;
+        let about = match (runs.kind, request.story) {
+            // A story's result may not hold once the user has changed the runs.
+            (Kind::Labs(pair), Some(id)) if !runs.can_undo() => {
+                Some(story_for(pair, Some(id)).shows)
+            }
+            _ => None,
+        };
+
+        let head = if self.controller.is_preparing() {
+            let label = tr!("Replaying the actions…");
+            let done = runs.progress(request).map(|it| decimal(it, 2));
+            html! { <p class="compare-result">{ label }<progress value={done} aria-label={label} /></p> }
+        } else if let Some(result) = runs.design_result() {
+            html! { <p class="compare-result">{ result }</p> }
         } else {
-            self.controller.runs().design_result()
+            let is_score = score.rows.iter().any(|row| row.values.iter().all(Option::is_some));
+            html! { <>
+                <p class={classes!("compare-result", is_score.then_some("is-score"))}>{ &score.sentence }</p>
+                if !score.skipped.is_empty() { <p class="compare-skipped">{ &score.skipped }</p> }
+                if !score.redirected.is_empty() && runs.question().is_some() {
+                    <p class="compare-about">{ &score.redirected }</p>
+                }
+            </> }
         };
 
-        let about = match self.controller.runs().kind {
-            Kind::Labs(pair) => match comparison_state.request.story {
-                // A story's result may not hold once the user has changed the runs.
-                Some(id) if !self.controller.runs().can_undo() => story_for(pair, Some(id)).shows,
-                _ => pair.summary,
-            },
-            Kind::Setups if self.controller.runs().designs().is_some() => match &result {
-                Some(result) => result,
-                None => tr!("Your actions are replayed with both designs."),
-            },
-            Kind::Setups => {
-                tr!(
-                    "The same actions and the same random seed, with different settings. Your actions apply to all runs."
-                )
-            }
-            Kind::Runs => {
-                tr!("Your runs, from the same beginning. Your actions apply to all of them.")
-            }
-        };
+        html! {
+            <section class="compare-head" id="region-head" tabindex="-1" aria-label={tr!("Where the runs diverge")}>
+                { head }
+                if let Some(about) = about { <p class="compare-about">{ translate(about) }</p> }
+                if self.panels.is_side_panel_open { { self.render_tools(comparison_state) } }
+                <div class="unseen">{ self.render_live_region() }</div>
+            </section>
+        }
+    }
 
+    /// Renders the buttons that seek to where the runs diverge, and the switch to the ring of nodes.
+    fn render_tools(&self, comparison_state: &ComparisonState) -> Html {
         let first = comparison_state.differences.first().and_then(|first| Some(first.as_ref()?.0));
         let divergence = comparison_state.divergence.as_ref().map(|divergence| divergence.time);
         let divergence = divergence.filter(|time| first != Some(*time) && *time > Time::ZERO);
         html! {
-            <section class="compare-head" id="region-head" tabindex="-1" aria-label={tr!("Where the runs diverge")}>
-                <p class="compare-about">{ translate(about) }</p>
-                <div class="row partings">
-                    // The bar of a phone has no room for this button, and a designer needs it after every change.
-                    if result.is_some()
-                        && self.controller.has_suspended_lab()
-                        && self.window_state.layout == Layout::Phone {
-                        <button
-                            type="button"
-                            class="button small"
-                            onclick={self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::Close))}
-                        >
-                            { Icon::Back.html() }{ tr!("Back to my design") }
-                        </button>
-                    }
-                    if matches!(self.controller.runs().kind, Kind::Labs(pair) if !pair.table.is_empty()) {
-                        <button
-                            type="button"
-                            class="button small"
-                            onclick={
-                                self.dispatch(0).reform(|_: MouseEvent| Msg::Comparison(ComparisonMsg::MeasureLabPair))
-                            }
-                        >
-                            { Icon::Table.html() }{ tr!("Measure the course’s table") }
-                        </button>
-                    }
-                    <>{ for first.into_iter().map(|time| self.seek_button(time, tr!("First difference"))) }</>
-                    <>
-                        {
-                            for divergence.into_iter()
-                                .map(|time| self.seek_button(time, tr!("First different outcome")))
-                        }
-                    </>
-                    if self.host.is_none() && !self.controller.has_designer() { { self.render_nodes_button() } }
-                </div>
-                { self.render_live_region() }
-            </section>
+            <div class="row partings">
+                { first.map(|time| self.seek_button(time, tr!("First difference"))) }
+                { divergence.map(|time| self.seek_button(time, tr!("First different outcome"))) }
+                if self.host.is_none() && !self.controller.has_designer() { { self.render_nodes_button() } }
+            </div>
+        }
+    }
+
+    /// Renders the names and the numbers of all runs, as buttons that choose the picture on a phone.
+    fn render_switch(&self, comparison_state: &ComparisonState) -> Html {
+        let shown = self.controller.selection().selected_run;
+        html! {
+            <div class="compare-switch" role="group" aria-label={tr!("The run in the picture")}>
+                for (side, run) in self.controller.runs().sides().iter().enumerate() {
+                    <button type="button" aria-pressed={(side == shown).to_string()}
+                        onclick={self.dispatch(side).reform(|_| Msg::from(SelectionMsg::SelectRun))}>
+                        <b>{ &run.name }</b>{ " " }{ render_score(comparison_state, side) }
+                    </button>
+                }
+            </div>
         }
     }
 
@@ -142,19 +151,14 @@ impl Player {
     fn run_column(&self, comparison_state: &ComparisonState, side: usize) -> Html {
         let run = &self.controller.runs().sides()[side];
         let view = &self.views[side];
-        let outcome = run.outcome();
         let (onpointerover, onfocusin) = highlight::hover_listeners(&self.dispatch(side));
-        let fate = match self.controller.runs().health(run) {
-            Health::Well => "well",
-            Health::Doubtful => "doubtful",
-            Health::Ill => "ill",
-        };
         let difference = comparison_state.differences.get(side).cloned().flatten();
 
         // An event is a detail that belongs to "Look inside".
         let difference = if self.panels.is_side_panel_open { difference } else { None };
         html! {
             <section
+                key={side}
                 class="compare-side"
                 aria-label={run.name.clone()}
                 tabindex="-1"
@@ -163,15 +167,9 @@ impl Player {
                 {onfocusin}
             >
                 <header class="compare-side-head">
-                    <h2>{ &run.name }</h2>
-                    if self.controller.runs().designs().is_none() {
-                        <p class="small soft">{ render_prose(translate(&run.what)) }</p>
-                    }
-                    if !self.controller.is_preparing() {
-                        <p class="compare-outcome" data-fate={fate}>
-                            { outcome.words(self.controller.runs().has_leaders()) }
-                        </p>
-                    }
+                    <h2 title={AuthorText::new(&run.what).to_plain()}>{ &run.name }</h2>
+                    <p class="compare-headline">{ render_claim(self.controller.display(side).headline.get()) }</p>
+                    if !self.has_switch() { { render_score(comparison_state, side) } }
                 </header>
                 if self.controller.runs().designs().is_some() {
                     <ul class="compare-lines" tabindex="0" aria-label={tr!("Lines that only this design has")}>
@@ -180,11 +178,11 @@ impl Player {
                         }) }
                     </ul>
                 }
-                <p class="compare-parted">
-                    if let Some((time, words)) = difference {
+                if let Some((time, words)) = difference {
+                    <p class="compare-parted">
                         { Icon::Flag.html() }<span class="number">{ format_clock(time) }</span><span>{ words }</span>
-                    }
-                </p>
+                    </p>
+                }
                 <p class="unseen">{ view.panel_data.summary.as_str() }</p>
                 <div class="compare-stage">{ self.render_stage(side) }</div>
                 if self.panels.is_side_panel_open {
@@ -199,6 +197,19 @@ impl Player {
                 }
             </section>
         }
+    }
+}
+
+/// Renders the measures of one run as large numbers.
+fn render_score(comparison_state: &ComparisonState, side: usize) -> Html {
+    html! {
+        <span class="score">
+            for row in &comparison_state.score.rows {
+                <span class={classes!(row.is_highest(side).then_some("is-highest"))}>
+                    <span>{ &row.title }</span>{ " " }<b class="number">{ &row.texts[side] }</b>{ " " }
+                </span>
+            }
+        </span>
     }
 }
 

@@ -22,8 +22,8 @@ use crate::share::{DeckSources, SHARE, ShareData, script_for_slides};
 use crate::stage::Legend;
 use crate::state::{Dialog, SPEEDS, Tab};
 use crate::widgets::{
-    ChipForm, CommandDialog, CompareDialog, Help, MoreActions, TableDialog,
-    render_stage_definitions,
+    ChangeSettings, ChipForm, CommandDialog, Help, MoreActions, TableDialog,
+    render_stage_definitions, render_variants,
 };
 
 use super::Player;
@@ -60,7 +60,8 @@ impl Player {
             Dialog::ComparisonPanels => self.panels.tab.label(),
             Dialog::SendCommand(_) if alone => tr!("Send a request"),
             Dialog::SendCommand(_) => tr!("Send a request, in all runs"),
-            Dialog::Compare => tr!("Compare with"),
+            Dialog::ChangeSettings => tr!("Change any setting"),
+            Dialog::Variants => tr!("Faulty implementations"),
             Dialog::Seeds => tr!("Many seeds"),
             Dialog::FaultSearch => tr!("Break it for me"),
             Dialog::OrderSearch => tr!("Try every order"),
@@ -84,7 +85,7 @@ impl Player {
         let scene = self.views[side].scene.clone();
         let lab = session.lab();
 
-        let setup = session.setup().clone();
+        let own_setup = || self.controller.own_session().unwrap_or(session).setup_now();
         match dialog {
             Dialog::Help => {
                 let props = ctx.props();
@@ -109,7 +110,8 @@ impl Player {
             Dialog::SendCommand(node) => {
                 html! { <CommandDialog {lab} {node} allowed={self.allowed_actions()} {dispatch} /> }
             }
-            Dialog::Compare => html! { <CompareDialog {setup} {dispatch} /> },
+            Dialog::ChangeSettings => html! { <ChangeSettings setup={own_setup()} {dispatch} /> },
+            Dialog::Variants => render_variants(&own_setup(), &dispatch),
             Dialog::Seeds => {
                 let story = session.story().to_string();
                 let is_manual = session.is_network_manual();

@@ -126,7 +126,7 @@ fn render_comparison(
 ) -> Result<Html, String> {
     let mut request = compare::Request::read(&at.id, &at.query, &at.labs)?;
     // Check now that the runs can start. If they cannot, an error page is shown instead of the player.
-    Runs::new(request.kind, &request.parts)?;
+    Runs::open(&request)?;
     request.notices.extend(at.notices.into_iter().chain(other_version(&at.query)));
     let key = format!("{:?}", request.address);
     Ok(render_player(key, OpenRequest::Comparison(Box::new(request)), settings, set_settings, host))

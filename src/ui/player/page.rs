@@ -8,14 +8,14 @@ use faultline_course::lesson::Button;
 use faultline_kit::{Lab, Param};
 use faultline_picture::text_metrics;
 use faultline_play::explain::announce::Level;
-use faultline_play::explain::headline::leader;
+use faultline_play::explain::headline::{CheckedHeadline, leader};
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
 use faultline_sim::{Input, Scene, tr};
 
 use crate::diagram::DiagramView;
-use crate::dock::{Dock, DockSettings, invitation};
+use crate::dock::{Dock, DockSettings, WhatIf, invitation};
 use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
 use crate::route::is_framed;
@@ -44,6 +44,21 @@ fn render_unbroken(text: &str) -> Html {
         rest = after;
     }
     html! { <><>{ for parts }</>{ rest }</> }
+}
+
+/// Renders a headline's sentence with its emphasis.
+pub(super) fn render_claim(headline: &CheckedHeadline) -> Html {
+    let text = headline.claim();
+    let mut phrase = headline.sentence.emphasis.clone();
+    let mark = text[phrase.end..].chars().next().filter(|it| ".,:。，：".contains(*it));
+    phrase.end += mark.map_or(0, char::len_utf8);
+
+    let tone = if headline.id == SOLVED_HEADLINE { "is-good" } else { emphasis_class(headline) };
+    html! { <>
+        { render_unbroken(&text[..phrase.start]) }
+        <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
+        { render_unbroken(&text[phrase.end..]) }
+    </> }
 }
 
 impl Player {
@@ -185,16 +200,6 @@ impl Player {
         let view = &self.views[0];
         let headline = self.controller.display(0).headline.get();
         let text = headline.claim();
-        let mut phrase = headline.sentence.emphasis.clone();
-        phrase.end += text[phrase.end..]
-            .chars()
-            .next()
-            .filter(|it| ".,:。，：".contains(*it))
-            .map_or(0, char::len_utf8);
-
-        let tone =
-            if headline.id == SOLVED_HEADLINE { "is-good" } else { emphasis_class(headline) };
-
         let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)
             > view.stage_size.0 * HEADLINE_SHARE;
         let longest = story.and_then(|it| longest_caption(it.story()));
@@ -208,9 +213,7 @@ impl Player {
                     )}
                     title={text.to_string()}
                 >
-                    { render_unbroken(&text[..phrase.start]) }
-                    <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
-                    { render_unbroken(&text[phrase.end..]) }
+                    { render_claim(headline) }
                 </p>
                 if self.controller.story_caption().is_none() {
                     { render_count(&view.count, &view.scene.service) }
@@ -330,8 +333,7 @@ impl Player {
         }
     }
 
-    /// Renders the dock. In a comparison, the dock acts on the run in which something was last selected, and
-    /// suggests only what the other lab accepts too.
+    /// Renders the dock. In a comparison, the dock acts on the run in which something was last selected.
     pub fn render_dock(&self) -> Html {
         let side = self.controller.selection().selected_run;
         let view = &self.views[side];
@@ -351,10 +353,8 @@ impl Player {
             && actions.is_empty()
             && self.controller.are_all_nodes_down()
         {
-            actions.push(SuggestedAction::new(
-                tr!("Restart {name}", name = session.lab().node_in_sentence(node.id)),
-                vec![Input::Restart(node.id)],
-            ));
+            let label = tr!("Restart {name}", name = session.lab().node_in_sentence(node.id));
+            actions.push(SuggestedAction::new(label, vec![Input::Restart(node.id)]).into());
         }
 
         let moves = self.manual_view(|views| views.move_controls);
@@ -362,38 +362,30 @@ impl Player {
         let guidance = self.controller.guidance();
         if let Some(guidance) = &guidance {
             let offered = |button: &Button| {
-                Some(SuggestedAction::new(
-                    translate(&button.label),
-                    vec![session.input_of(&button.action).ok()?],
-                ))
+                let input = session.input_of(&button.action).ok()?;
+                Some(SuggestedAction::new(translate(&button.label), vec![input]).into())
             };
             // The manual network has its own button for this action.
             let is_needed = |it: &&Button| moves.is_none() || it.action != "deliver oldest";
             actions = guidance.buttons.iter().filter(is_needed).filter_map(offered).collect();
         }
 
-        actions.retain(|action| action.inputs.iter().all(|input| session.permits(input)));
-        for other in self
-            .controller
-            .runs()
-            .sides()
-            .iter()
-            .map(|it| it.session())
-            .filter(|it| it.lab().id != session.lab().id)
-        {
-            actions.retain(|action| {
-                let mut run = other.run().snapshot();
-                action.inputs.iter().all(|input| run.apply(input).is_ok())
-            });
-        }
+        actions.retain(|it| it.action.inputs.iter().all(|input| session.permits(input)));
 
+        let may_ask = self.controller.options().offers_setup && guidance.is_none();
+        let what_if = self.controller.own_session().filter(|_| may_ask);
+        let what_if = what_if.map(|it| WhatIf::new(it, self.controller.runs().question()));
+        let leaves_comparison = self.controller.has_suspended_lab()
+            || self.controller.comparison().is_some() && self.host.is_none();
         html! {
             <Dock
                 scene={view.scene.clone()}
                 verbs={self.has_verbs_in_dock().then(|| self.verbs())}
                 groups={self.controller.draft_partition().cloned()}
                 tools={self.design_tools()}
-                suggested_actions={actions}
+                buttons={actions}
+                {what_if}
+                {leaves_comparison}
                 {is_story}
                 has_story_bar={self.controller.story_with_bar().is_some()}
                 has_left_story={self.controller.has_left_story()}
@@ -420,7 +412,12 @@ impl Player {
             .lab()
             .tunable_params()
             .filter(|param| {
-                !is_lesson && !param.is_network_switch() && (param.live || offers_setup)
+                let set = Input::Set(param.name.into(), 0);
+                let is_shared = !self.controller.runs().would_erase_difference(&set);
+                !is_lesson
+                    && is_shared
+                    && !param.is_network_switch()
+                    && (param.live || offers_setup)
             })
             .map(|param| (param, session.param(param.name)));
 

@@ -202,8 +202,7 @@ impl Player {
     }
 
     pub fn timeline_clock(&mut self) -> TimelineState {
-        let can_undo = self.controller.runs().can_undo();
-        let can_redo = self.controller.runs().can_redo();
+        let (can_undo, can_redo) = self.controller.can_undo_and_redo();
         let playing = self.controller.playback().is_playing();
         let session = self.session(0);
         let events =

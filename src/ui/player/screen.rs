@@ -14,6 +14,7 @@ use crate::share::SHARE;
 use crate::state::{BrowserEvent, Layout, Msg, NotifyMsg, PlaybackMsg, Tab};
 use crate::{browser, import};
 
+use super::comparison::ComparisonRoom;
 use super::lazy::INSIDE;
 use super::{Player, Redraw, keys};
 
@@ -24,6 +25,7 @@ const PREFETCH_DELAY_MS: u32 = if cfg!(feature = "split") { 3_000 } else { 0 };
 /// The player's window state and event listeners.
 pub struct WindowState {
     pub layout: Layout,
+    pub comparison_room: ComparisonRoom,
     /// Whether single-character shortcuts are enabled.
     character_keys_enabled: Rc<Cell<bool>>,
     /// Timer for work deferred until after the next render.
@@ -39,6 +41,7 @@ impl WindowState {
         prefetch_chunks();
         WindowState {
             layout: Layout::for_width(browser::viewport_rem().0),
+            comparison_room: ComparisonRoom::of_window(),
             _listeners: create_listeners(dispatch, &character_keys),
             character_keys_enabled: character_keys,
             deferred_timer: None,
@@ -89,6 +92,7 @@ impl Player {
             }
             BrowserEvent::Resized => {
                 self.window_state.layout = Layout::for_width(browser::viewport_rem().0);
+                self.window_state.comparison_room = ComparisonRoom::of_window();
                 true
             }
             BrowserEvent::PanelsLoaded => {

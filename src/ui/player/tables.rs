@@ -10,6 +10,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
 use crate::browser;
+use crate::route::find_listing;
 use crate::state::{ComparisonMsg, Msg, PlaybackMsg};
 use crate::widgets::render_prose;
 
@@ -123,7 +124,8 @@ impl Player {
                 </div>
                 if let Some(sweep) = &comparison_state.sweep {
                     { render_aspect_table(
-                        self.controller.runs().sides().iter().map(|side| side.name.as_str()), &sweep.table()
+                        pair.labs.into_iter().map(|id| find_listing(id).map_or(id, |it| translate(it.title))),
+                        &sweep.table()
                     ) }
                 }
             </section>

@@ -12,9 +12,13 @@ use crate::state::Layout;
 use crate::timeline::{Markers, RunLanes, SpeedMenu, Track, Transport, render_lamps, undo_button};
 
 use super::Player;
+use super::comparison::ComparisonRoom;
 
 impl Player {
     pub fn render_timeline(&self) -> Html {
+        let is_phone = self.window_state.layout == Layout::Phone;
+        let is_compact =
+            self.views.len() > 1 && self.window_state.comparison_room != ComparisonRoom::Full;
         let sides = self.controller.runs().sides().iter().zip(&self.views).enumerate();
         let runs: Vec<_> = sides
             .map(|(side, (run, view))| RunLanes {
@@ -23,12 +27,12 @@ impl Player {
                 scene: view.scene.clone(),
                 faults: view.panel_data.faults.clone(),
                 count: view.count,
+                is_compact,
                 dispatch: self.dispatch(side),
             })
             .collect();
 
         // A phone has room for Undo only while there is something to undo.
-        let is_phone = self.window_state.layout == Layout::Phone;
         let has_undo = self.story_bar().is_none() && (self.clock.can_undo || !is_phone);
         let undo = has_undo.then(|| undo_button(self.clock.can_undo, &self.dispatch(0)));
 
@@ -39,7 +43,7 @@ impl Player {
         let is_solved = self.views.len() == 1
             && self.controller.display(0).headline.get().id == SOLVED_HEADLINE;
         html! {
-            <footer class={classes!("timeline", is_solved.then_some("solved"))}
+            <footer class={classes!("timeline", is_solved.then_some("solved"), is_compact.then_some("compact"))}
                 data-hidden={hidden} data-spotlight={stop.map(|it| ids(&it.lanes))}>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
                     <Transport
@@ -96,11 +100,10 @@ impl Player {
             return TimeScale { from, to: from + span };
         }
 
-        let compared = self.controller.comparison().map(|_| self.clock.simulated_until).or(self
-            .controller
-            .options()
-            .excerpt
-            .map(|[.., end]| end));
+        let is_prepared = self.controller.comparison().is_some()
+            && (!self.controller.runs().is_replay() || self.host.is_some());
+        let excerpt_end = self.controller.options().excerpt.map(|[.., end]| end);
+        let compared = is_prepared.then_some(self.clock.simulated_until).or(excerpt_end);
 
         let whole = TimeScale::for_run(
             self.clock.simulated_until,

@@ -81,6 +81,11 @@ impl UrlState {
         }
     }
 
+    /// Requests an update although the summaries may be equal. Those of two comparisons can be.
+    pub fn mark_stale(&mut self) {
+        self.encoded_runs.clear();
+    }
+
     /// Removes the theme from the URL if the user has switched to a different one.
     pub fn on_theme_change(&mut self, theme: Theme) {
         if self.display_options.theme.as_ref().is_some_and(|id| id != theme.id()) {

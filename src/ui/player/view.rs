@@ -168,6 +168,17 @@ impl RunView {
         }
     }
 
+    /// Returns the number of pixels per unit of the picture. A theme enlarges a drawing only as far as its compact layout
+    /// fits the width, because the upright one would be cut off.
+    fn picture_unit(&self) -> f64 {
+        let layout = faultline_picture::Layout::Compact;
+        let fitting = self.stage_size.0 / (layout.size().0 * layout.least_scale());
+        match faultline_picture::subject_of(&self.scene) {
+            Some(_) => fitting.max(browser::text_scale()).min(browser::drawing_scale()),
+            None => browser::drawing_scale(),
+        }
+    }
+
     fn update_picture(&mut self, lab: &Lab, playing: bool, permits: &dyn Fn(&Input) -> bool) {
         if !self.scene.has_picture() {
             self.picture = None;
@@ -175,13 +186,14 @@ impl RunView {
         }
 
         let (width, height) = self.stage_size;
-        let unit = browser::drawing_scale();
+        let unit = self.picture_unit();
         let mut next = fit_to_area(
             lab,
             &self.scene,
             if playing { self.picture.as_deref() } else { None },
             (width / unit, height / unit),
         );
+        next.zoom *= unit / browser::drawing_scale();
 
         // A control that a task forbids must not cover the node beneath it.
         next.touches.retain(|it| !matches!(&it.action, ClickAction::Do(input) if !permits(input)));

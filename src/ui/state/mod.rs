@@ -49,8 +49,10 @@ pub enum Dialog {
     MoreActions,
     /// The form for the timeline marker with this index, or for a new action.
     EditAction(Option<usize>),
-    /// The dialog for choosing what to compare the run with.
-    Compare,
+    /// Compares the run with any other settings.
+    ChangeSettings,
+    /// Compares the run with a faulty implementation.
+    Variants,
     /// The dialog for running one script with many seeds.
     Seeds,
     /// The dialog that searches for faults that make the run fail.

@@ -17,9 +17,11 @@ use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_fault_number};
 
-/// The heights of the lanes, in pixels at the default text size. `timeline.css` gives the lamps the same heights.
+/// The heights of the lanes, in pixels at the default text size. `lanes.css` gives the lamps the same heights.
 pub const FAULT_HEIGHT: f64 = 50.0;
 const ERROR_HEIGHT: f64 = 24.0;
+/// The same two, where compared runs have little room.
+const COMPACT_HEIGHTS: (f64, f64) = (36.0, 10.0);
 pub const FAILURE_HEIGHT: f64 = 28.0;
 /// The lower part of the lane of failures, which has the requests.
 pub const REQUESTS_HEIGHT: f64 = 9.0;
@@ -33,17 +35,9 @@ pub struct RunLanes {
     pub scene: Shared<Scene>,
     pub faults: Shared<Vec<Fault>>,
     pub count: UserCount,
+    /// Whether errors are only a strip, and the actions have no markers.
+    pub is_compact: bool,
     pub dispatch: Callback<Msg>,
-}
-
-/// Returns the top of a lane of the run with this index. All runs share the lane of faults.
-pub fn lane_top(lane: Lane, run: usize) -> f64 {
-    let first = FAULT_HEIGHT + (ERROR_HEIGHT + FAILURE_HEIGHT) * run as f64;
-    match lane {
-        Lane::Fault => 0.0,
-        Lane::Error => first,
-        Lane::Failure => first + ERROR_HEIGHT,
-    }
 }
 
 /// Converts pixels at the default text size to a CSS length.
@@ -56,18 +50,34 @@ impl RunLanes {
         Lanes { lab: self.lab, scene: &self.scene, faults: &self.faults }
     }
 
+    fn fault_and_error_heights(&self) -> (f64, f64) {
+        if self.is_compact { COMPACT_HEIGHTS } else { (FAULT_HEIGHT, ERROR_HEIGHT) }
+    }
+
+    /// Returns the top of a lane of the run with this index. All runs share the lane of faults.
+    pub fn lane_top(&self, lane: Lane, run: usize) -> f64 {
+        let (fault, error) = self.fault_and_error_heights();
+        let first = fault + (error + FAILURE_HEIGHT) * run as f64;
+        match lane {
+            Lane::Fault => 0.0,
+            Lane::Error => first,
+            Lane::Failure => first + error,
+        }
+    }
+
     /// Renders the bars of the run with this index, as a list in the order of time.
     pub fn render_bars(&self, bars: &[Bar<'_>], run: usize) -> Html {
-        let row_height = FAULT_HEIGHT / fault_rows(bars) as f64;
+        let (fault_height, error_height) = self.fault_and_error_heights();
+        let row_height = fault_height / fault_rows(bars) as f64;
         let item = |bar: &Bar<'_>| {
             let entry = bar.summary();
             let lane = entry.subject.lane();
             let height = match lane {
                 Lane::Fault => row_height,
-                Lane::Error => ERROR_HEIGHT,
+                Lane::Error => error_height,
                 Lane::Failure => FAILURE_HEIGHT - REQUESTS_HEIGHT,
             };
-            let top = lane_top(lane, run) + row_height * bar.row as f64;
+            let top = self.lane_top(lane, run) + row_height * bar.row as f64;
             let style = format!(
                 "left:{};top:{};width:{};height:{}",
                 rem(bar.left),

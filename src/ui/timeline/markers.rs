@@ -15,7 +15,7 @@ use faultline_play::explain::names::labels;
 use faultline_play::explain::names::words::format_clock;
 use faultline_play::explain::press::{Press, Presses};
 use faultline_play::script::any_input;
-use faultline_sim::{Scene, Time, tr};
+use faultline_sim::{Scene, SharedSort, Time, tr};
 
 use crate::browser;
 use crate::number::px;
@@ -66,7 +66,7 @@ impl TrackAction<'_> {
 
 /// Returns the accessible name of an action: "Kill n4 at 1.200 s".
 fn accessible_name(label: &str, chip: &Chip, time: Time) -> String {
-    let scripted = if chip.scripted { tr!("by the scenario") } else { "" };
+    let scripted = if chip.scripted { tr!("from a script") } else { "" };
     let ahead = if chip.ahead { tr!("upcoming") } else { "" };
     let refused = chip.refused.as_ref().map_or_else(String::new, |why| tr!("not done: {why}"));
     join_phrases(&[&tr!("{label} at {time}", time = format_clock(time)), scripted, ahead, &refused])
@@ -111,7 +111,7 @@ impl Markers {
         // Always keep the focused marker, so that keyboard navigation has a starting point. If that marker is outside
         // the visible time range, it is clamped to the edge of the track.
         all.retain(|it| place(it.time, it.text).1 || it.chip_index == Some(self.focused_index));
-        all.sort_by_key(|it| it.time);
+        all.shared_sort_by_key(|it| it.time);
 
         let left = |it: &TrackAction<'_>| {
             (place(it.time, it.text).0 * width).min(width - ICON_MARKER_WIDTH * unit).max(0.0)
@@ -204,7 +204,7 @@ impl Markers {
                 markers.push(((first.time, first.chip_index), marker(&own[range], row, end)));
             }
         }
-        markers.sort_by_key(|(order, _)| *order);
+        markers.shared_sort_by_key(|(order, _)| *order);
 
         html! {
             <ul class="markers" id="region-script" tabindex="-1" aria-label={tr!("Actions in this run")}>

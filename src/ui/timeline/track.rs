@@ -17,7 +17,7 @@ use crate::number::px;
 use crate::state::{Msg, PlaybackMsg};
 use crate::widgets::filter_map_callback;
 
-use super::lanes::{FAILURE_HEIGHT, REQUESTS_HEIGHT, lane_top};
+use super::lanes::{FAILURE_HEIGHT, REQUESTS_HEIGHT};
 use super::playhead::render_playhead;
 use super::{Markers, RunLanes, TimelineState};
 
@@ -91,7 +91,7 @@ pub fn Track(props: &TrackProps) -> Html {
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
     let unit = browser::text_scale();
     let scale = props.scale;
-    let height = lane_top(Lane::Error, props.runs.len()) + AXIS_HEIGHT;
+    let height = props.runs[0].lane_top(Lane::Error, props.runs.len()) + AXIS_HEIGHT;
     let bars: Vec<_> =
         props.runs.iter().map(|it| place(&it.lanes(), scale, width / unit)).collect();
     html! {
@@ -106,12 +106,14 @@ pub fn Track(props: &TrackProps) -> Html {
             { render_track_svg(props, width / unit, height) }
             { render_scrubber(props) }
             <>{ for props.runs.iter().enumerate().map(|(index, run)| run.render_bars(&bars[index], index)) }</>
-            { props.markers.render(
-                scale,
-                width,
-                Some(&bars[0]),
-                &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))
-            ) }
+            if !props.runs[0].is_compact {
+                { props.markers.render(
+                    scale,
+                    width,
+                    Some(&bars[0]),
+                    &|time, _| (scale.fraction_at(time), (scale.from..=scale.to).contains(&time))
+                ) }
+            }
             <div class="playhead" data-playhead={format!("{} {} {width:.0}", scale.from.0, scale.to.0)}>
                 { render_playhead(
                     &props.clock,
@@ -148,7 +150,7 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     let x = |time: Time| props.scale.fraction_at(time).clamp(0.0, 1.0) * width;
     let now = x(props.clock.time);
     let requests = |(index, run): (usize, &RunLanes)| {
-        let bottom = lane_top(Lane::Failure, index) + FAILURE_HEIGHT;
+        let bottom = run.lane_top(Lane::Failure, index) + FAILURE_HEIGHT;
         render_requests(&run.scene, props.scale, width, bottom, REQUESTS_HEIGHT)
     };
 
@@ -156,7 +158,7 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     let mut rules = String::new();
     for run in 0..props.runs.len() {
         for lane in [Lane::Error, Lane::Failure] {
-            let _ = write!(rules, "M0 {}H{}", lane_top(lane, run), px(width));
+            let _ = write!(rules, "M0 {}H{}", props.runs[0].lane_top(lane, run), px(width));
         }
     }
 

@@ -50,7 +50,7 @@ fn render_edit_view(props: &ChipFormProps, index: usize, chip: &Chip) -> Html {
             }
             if chip.scripted {
                 <p class="soft">
-                    { tr!("This action is part of the scenario. If you change it, it becomes your own action.") }
+                    { tr!("A script plays this action. If you change it, the run becomes your own.") }
                 </p>
             }
             <div class="row">

@@ -21,7 +21,7 @@ mod toast;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 pub use chip_form::ChipForm;
-pub use compare::CompareDialog;
+pub use compare::{ChangeSettings, render_variants};
 pub use count::{emphasis_class, render_count};
 pub use dialog::{CommandDialog, Help, render_dialog, render_stage_definitions};
 pub use fault_number::render_fault_number;

@@ -14,6 +14,7 @@ const PRESSES_PER_BUTTON: usize = 10;
 
 /// The slider position of real-time speed.
 const REAL_TIME_SLIDER_POSITION: &str = "9";
+const FASTEST_SLIDER_POSITION: &str = "11";
 
 /// Measures the Raft lab with the CPU slowed down by the given factor. Returns `(name, nanoseconds)` for the mean
 /// frame, the longest frame, and the 95th percentile of the time from a button press to the next paint.
@@ -253,6 +254,47 @@ pub fn measure_main_pages() -> Vec<(String, f64)> {
     page.wait_until("the figure", "(it => (it?.scrollIntoView(), it?.dataset.state === 'ready'))(document.querySelector('fault-line'))");
     results.extend(measure_work(&page, "chapter"));
     results
+}
+
+/// Asks each core lab's first question after its first suggested fault. Returns the time until both runs are painted and
+/// the longest time between two frames until then, after 60 and after 600 simulated seconds, and then their frames.
+pub fn measure_what_if() -> Vec<(String, f64)> {
+    let measure = |(lab, seconds): (&str, u32)| {
+        let page = Page::open_with_motion(&format!("#/lab/{lab}"));
+        page.set_viewport_size(1440, 900);
+        page.click("Explore");
+        page.wait_until("the dock", "document.querySelector('.dock .offered')");
+        page.eval("document.querySelector('.dock .offered').click()");
+        page.set_speed(FASTEST_SLIDER_POSITION);
+        page.set_timeout(std::time::Duration::from_secs(120));
+        let clock = "parseFloat(document.querySelector('.clock').textContent)";
+        page.wait_until("the run's end", &format!("{clock} >= {seconds}"));
+        page.set_speed(REAL_TIME_SLIDER_POSITION);
+        page.click("Pause");
+
+        page.click("What if…");
+        let times = to_f64_vec(&page.eval_async(
+            "const begin = performance.now();
+             let last = begin, longest = 0;
+             document.querySelector('.questions .item').click();
+             const wait = () => requestAnimationFrame(() => setTimeout(() => {
+               const now = performance.now();
+               longest = Math.max(longest, now - last);
+               last = now;
+               document.querySelector('[data-preparing=false]') ? done([now - begin, longest]) : wait();
+             }));
+             wait();",
+        ));
+
+        let name = format!("what-if/{lab}/{seconds}s");
+        let waits = ["ready", "longest-block"].into_iter().zip(times);
+        let waits = waits.map(|(part, ms)| (format!("page/{name}/{part}"), ms * 1e6)).collect();
+        page.click("Play");
+        [waits, measure_work(&page, &name)].concat()
+    };
+
+    let labs = ["bully", "raft", "breaker", "retry", "shed", "detectors"];
+    labs.into_iter().flat_map(|lab| [(lab, 60), (lab, 600)]).flat_map(measure).collect()
 }
 
 /// Returns the mean time between frames, and the main thread's processor time for each, in nanoseconds.

@@ -95,6 +95,7 @@ fn main() {
                     .concat()
                 })
                 .chain(frame_timing::measure_main_pages())
+                .chain(frame_timing::measure_what_if())
                 .chain(frame_timing::measure_heavy_traffic())
                 .chain(frame_timing::measure_hands())
                 .chain(frame_timing::measure_full_lanes())

@@ -1,6 +1,6 @@
 //! The headline during playback: a fault is told when it happens, and not again after later news.
 
-use faultline_controller::{Direction, Edit, PlaybackMsg};
+use faultline_controller::{Direction, DockButton, Edit, PlaybackMsg};
 use faultline_sim::Time;
 use faultline_testkit::effort;
 
@@ -40,7 +40,7 @@ fn after_a_suggested_action_the_headline_never_returns_to_the_fault() {
         CORE_LABS.into_iter().flat_map(|lab| (1..=effort(1, 5)).map(move |it| (lab, it)))
     {
         let open = || Player::open(&format!("/lab/{lab}?seed={seed}"), MOVING);
-        for action in open().controller.offered_actions(0).0 {
+        for DockButton { action, .. } in open().controller.offered_actions(0).0 {
             let mut player = open();
             player.send(Edit::ApplyMainAction(action.inputs));
 

@@ -48,7 +48,7 @@ fn random_inputs(player: &Player, rng: &mut Rng) -> Vec<Input> {
         choices.push(vec![pick(rng, &[Input::Crash(node.id), Input::Restart(node.id)])]);
     }
 
-    choices.extend(player.controller.offered_actions(0).0.into_iter().map(|it| it.inputs));
+    choices.extend(player.controller.offered_actions(0).0.into_iter().map(|it| it.action.inputs));
     choices.retain(|inputs| !inputs.is_empty());
     pick(rng, &choices)
 }

@@ -18,3 +18,4 @@ mod story;
 mod talks;
 mod tasks;
 mod verbs;
+mod what_if;

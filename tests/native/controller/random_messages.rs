@@ -9,7 +9,7 @@ use faultline_controller::{
     PartitionEdit, PartitionPreset, PlaybackMsg, Selection, SelectionMsg, StartPosition, StoryMsg,
 };
 use faultline_course::lesson;
-use faultline_play::analysis::compare::Move;
+use faultline_play::analysis::compare::{Move, Question};
 use faultline_play::{ChipEdit, RunId, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
@@ -61,7 +61,9 @@ impl Monkey {
             vec![Input::HealAll],
         ];
 
-        choices.extend(self.player.controller.offered_actions(0).0.into_iter().map(|it| it.inputs));
+        choices.extend(
+            self.player.controller.offered_actions(0).0.into_iter().map(|it| it.action.inputs),
+        );
         choices.retain(|inputs| !inputs.is_empty());
         self.pick(&choices)
     }
@@ -161,11 +163,20 @@ impl Monkey {
                 ("replay with another seed", Edit::ReplayWithSetup(other_setup).into())
             }
             9 => ("compare runs", ComparisonMsg::CompareSavedRuns.into()),
+            10 if let Some(question) = self.question() => {
+                ("ask", ComparisonMsg::Ask(question).into())
+            }
             10 => ("compare setups", ComparisonMsg::CompareWith(other_setup, None).into()),
             11..=13 => ("close the comparison", ComparisonMsg::Close.into()),
             14 => ("retranslate", Message::Retranslate(None)),
             _ => ("cancel", Message::Cancel),
         }
+    }
+
+    /// Returns one of the lab's questions, half of the time.
+    fn question(&mut self) -> Option<Question> {
+        let questions = Question::all(self.player.controller.own_session()?);
+        questions.get(self.rng.below(2 * questions.len() as u64) as usize).cloned()
     }
 
     fn send_any(&mut self) {

@@ -200,7 +200,7 @@ fn without_its_bar_the_story_is_the_first_action_of_the_dock() {
 
         let (actions, continues_story) = player.controller.offered_actions(0);
         assert_eq!(
-            (player.headline(), actions[0].label.as_str(), continues_story),
+            (player.headline(), actions[0].action.label.as_str(), continues_story),
             ("say", "Next", true)
         );
     }

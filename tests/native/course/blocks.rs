@@ -124,7 +124,7 @@ fn a_loop_repeats_the_same_run_from_t_to_its_end() {
         let mut figure = outage(options);
         play(&mut figure, 7);
         assert!(figure.has_ended());
-        assert_eq!((figure.session.clock(), figure.progress()), (Time(end), Some(1.0)));
+        assert_eq!((figure.session.clock(), figure.scrubber.end), (Time(end), Time(end)));
         let digest = figure.session.digest();
         figure.restart();
         assert_eq!((figure.session.clock(), figure.session.caption(&[])), (Time(500_000), None));
@@ -248,4 +248,68 @@ fn the_manual_has_valid_blocks_and_the_set_up_lines_of_the_share_dialog() {
     for generator in GENERATORS {
         assert!(MANUAL.contains(&generator.setup("https://HOST/embed.js")), "{}", generator.name);
     }
+}
+
+#[test]
+fn the_scrubber_reaches_each_caption_and_the_end() {
+    let mut figure =
+        start(&format!("# figure: ui=figure\n{}", OUTAGE.replace("6s", "1234ms say B.\n6s")));
+    assert_eq!(figure.scrubber.marks, [Time(1_000_000), Time(1_234_000)]);
+    assert_eq!(figure.scrubber.time_at(0.21), Time(1_234_000), "a pointer lands on a near mark");
+    assert_eq!(figure.scrubber.next(Time(1_000_000), true, true), Time(1_200_000));
+
+    let mut go = |is_forward| {
+        figure.scrub(figure.scrubber.next(figure.session.clock(), is_forward, false));
+        (figure.session.caption(&[]).map(String::from), figure.has_ended())
+    };
+    let at = |caption: &str, has_ended| (Some(caption.to_string()), has_ended);
+    assert_eq!(
+        [go(true), go(true), go(true)],
+        [at("The service fails.", false), at("B.", false), at("B.", true)]
+    );
+    assert_eq!([go(false), go(false)], [at("B.", false), at("The service fails.", false)]);
+
+    play(&mut figure, 7);
+    assert_eq!(figure.session.clock(), Time(6_000_000), "it ends at `stop` again");
+}
+
+#[test]
+fn the_link_of_a_figure_opens_its_moment_with_the_readers_actions() {
+    let mut figure = outage("ui=figure");
+    figure.scrub(Time(2_000_000));
+    figure.act("crash s1").unwrap();
+    figure.scrub(Time(3_500_000));
+    figure.scrub(Time(2_500_000));
+
+    let link = figure.link();
+    let mut session = faultline_play::Session::play_script(&link.script().unwrap()).unwrap();
+    link.at.unwrap().seek(&mut session);
+    assert_eq!((session.clock(), session.digest()), (Time(2_500_000), figure.session.digest()));
+    assert_eq!(session.inputs().len(), 2);
+}
+
+#[test]
+fn a_pair_opens_the_comparison_and_is_checked() {
+    let pair =
+        |options: &str, script: &str| format!("# figure: caption=A\n# figure: {options}\n{script}");
+    let text = pair("versus=\"breaker=off\"", OUTAGE);
+    let route = Block::read(&text).unwrap().route().unwrap();
+    assert!(route.starts_with("/embed/compare/breaker?script="), "{route}");
+    assert!(route.contains("&versus=breaker=off"), "{route}");
+    assert_eq!(error_lines(&text), [0; 0]);
+
+    for (options, script, expected) in [
+        ("versus=\"braker=off\"", OUTAGE, "did you mean `breaker`"),
+        ("versus=\"breaker=on\"", OUTAGE, "must change a setting"),
+        ("versus", OUTAGE, "expected name=value"),
+        (
+            "versus=nodes=3",
+            "lab bully\n1s crash n4\n2s stop",
+            "could not take the action “Kill n4”",
+        ),
+    ] {
+        let errors = block::check(&pair(options, script), ALL);
+        assert!(errors[0].line == 2 && errors[0].message.contains(expected), "{errors:?}");
+    }
+    assert_eq!(error_lines(&pair("versus=seed=2 loop", OUTAGE)), [1]);
 }

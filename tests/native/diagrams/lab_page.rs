@@ -5,9 +5,7 @@ use faultline_diagrams::timeline::{ActionEffect, TimeScale, group_overlapping};
 use faultline_diagrams::{Ring, caption};
 
 use faultline::labs::{ALL, raft};
-use faultline_kit::Setup;
 use faultline_play::Session;
-use faultline_play::analysis::compare::suggestions::suggestions;
 use faultline_sim::{NodeId, Time};
 
 /// Returns a Raft session with seed 1, whose first leader is n4, after running these script lines until `ms`.
@@ -105,15 +103,12 @@ fn overlapping_markers_are_clustered() {
 }
 
 #[test]
-fn every_lab_has_a_thumbnail_a_tagline_and_suggested_comparisons() {
+fn every_lab_has_a_thumbnail_and_a_tagline() {
     for lab in ALL {
         assert!(
             roxmltree::Document::parse(lab.thumbnail).is_ok() && !lab.tagline.is_empty(),
             "{}",
             lab.id
         );
-        let offered = suggestions(&Setup::new(lab, 1));
-        assert!((2..=3).contains(&offered.len()), "{}: {}", lab.id, offered.len());
-        assert!(offered.iter().all(|it| it.setup.start().is_ok()), "{}", lab.id);
     }
 }

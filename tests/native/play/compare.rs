@@ -3,7 +3,7 @@
 use faultline::labs;
 use faultline_kit::{Setup, VariantKind};
 use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
-use faultline_play::analysis::compare::{Figure, Health, Kind, Request, Runs, Sweep};
+use faultline_play::analysis::compare::{Figure, Kind, Request, Runs, Sweep};
 use faultline_play::script::read_action;
 use faultline_play::share::link::Playhead;
 use faultline_play::{Limits, Script, Session, run_script};
@@ -191,12 +191,7 @@ fn a_run_without_a_leader_is_not_said_to_work() {
     let mut comparison = prepared_comparison(&parse_request("raft", &query));
     comparison.seek(time_from_ms(1_010), STEP_BUDGET);
 
-    let [corrected, printed] = comparison.sides() else { panic!("there are two runs") };
-    assert_eq!(corrected.outcome().words(true), "no leader");
-    assert_eq!(
-        [corrected, printed].map(|it| comparison.health(it)),
-        [Health::Doubtful, Health::Ill]
-    );
+    assert_eq!(comparison.sides()[0].outcome().words(true), "no leader");
     assert_eq!(cell_texts(&find_metric(&comparison, "Service now"))[0], "no failure");
 
     assert_eq!(cell_texts(&find_metric(&comparison, "Invariants")), ["all hold", "2 are broken"]);
@@ -265,7 +260,8 @@ fn undo_and_redo_apply_to_all_runs() {
     comparison.seek(time_from_ms(3_500), STEP_BUDGET);
     let third = comparison_state(&comparison);
 
-    assert_eq!(comparison.undo_edit().unwrap().what.to_string(), "cut n1 n3, cut n3 n1");
+    // Raft's new leader is n1, and Bully's is n4.
+    assert_eq!(comparison.undo_edit().unwrap().what.to_string(), "cut n4 n3, cut n3 n4");
     comparison.seek(time_from_ms(2_500), STEP_BUDGET);
     assert_eq!(comparison_state(&comparison).2, second.2);
     assert_eq!(comparison.undo_edit().unwrap().what.to_string(), "crash n2");
@@ -274,7 +270,7 @@ fn undo_and_redo_apply_to_all_runs() {
     assert!(comparison.undo_edit().is_err(), "scripted actions cannot be undone");
 
     assert_eq!(comparison.redo_edit().unwrap().what.to_string(), "crash n2");
-    assert_eq!(comparison.redo_edit().unwrap().what.to_string(), "cut n1 n3, cut n3 n1");
+    assert_eq!(comparison.redo_edit().unwrap().what.to_string(), "cut n4 n3, cut n3 n4");
     comparison.seek(time_from_ms(3_500), STEP_BUDGET);
     assert_eq!(comparison_state(&comparison), third);
     assert!(comparison.redo_edit().is_err());

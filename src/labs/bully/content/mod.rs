@@ -5,10 +5,10 @@ use faultline_kit::catalogue::Exercise;
 
 pub const SCENARIOS: &[Scenario] = faultline_kit::scenarios![
     "lowest-notices",
-    "next-in-line-notices",
     "flapping-top-node",
     "two-bosses",
     "one-boss-by-quorum",
+    "next-in-line-notices",
     "one-way-cut",
     "lost-coordinator",
     "paused-leader",

@@ -41,7 +41,7 @@ fn for_shown_record(spec: &EccSpec, world: &World<Node>) -> Vec<SuggestedAction>
         return vec![
             SuggestedAction::new(tr!("Flip three bits at once"), flips(&[1, 3, 5])),
             SuggestedAction::new(tr!("Flip two bits at once"), flips(&[3, 5])),
-            SuggestedAction::new(tr!("Flip one bit"), flips(&[5])),
+            SuggestedAction::new(tr!("Flip one bit"), flips(&[3])),
         ];
     }
 

@@ -3,49 +3,19 @@
 use faultline_kit::Scenario;
 use faultline_kit::catalogue::Exercise;
 
-/// All scenarios, in teaching order.
-pub const SCENARIOS: &[Scenario] = faultline_kit::scenarios![
-    "leader-crash",
-    "time-to-a-new-leader",
-    "leader-in-the-minority",
-    "split-vote",
-    "figure-8",
-    "figure-8-lost",
-    "transfer",
-    "snapshot",
-    "membership",
-    "joint-consensus",
-    "two-majorities",
-    "removed-server",
-    "figure-8-e",
-    "figure-7",
-    "pipelining",
-    "repair",
-    "conflict-hint",
-    "paused-leader",
-    "deaf-leader",
-    "disruptive-server",
-    "pre-vote",
-    "check-quorum",
-    "old-value",
-    "stale-read",
-    "read-index",
-    "leases",
-    "lease-and-clocks",
-    "flapping-leader",
-    "slow-disk",
-    "lost-answer",
-    "forgetful-client",
-    "wiped-follower",
-    "lost-disk",
-    "job-one-primary",
-    "job-paused-holder",
-    "job-fencing-token",
-    "job-tasks-failover",
-    "job-work-twice",
-    "job-stale-reader",
-    "job-monotonic-reader",
-];
+pub const SCENARIOS: &[Scenario] = faultline_kit::scenarios! {
+    "Start here": "leader-crash", "leader-in-the-minority", "split-vote", "figure-8";
+    "More figures of the paper": "figure-8-lost", "figure-8-e", "figure-7", "two-majorities", "joint-consensus",
+        "time-to-a-new-leader";
+    "Elections": "paused-leader", "deaf-leader", "disruptive-server", "pre-vote", "check-quorum", "flapping-leader",
+        "transfer";
+    "Logs and disks": "pipelining", "repair", "conflict-hint", "snapshot", "slow-disk", "wiped-follower", "lost-disk";
+    "Membership": "membership", "removed-server";
+    "Clients and reads": "old-value", "stale-read", "read-index", "leases", "lease-and-clocks", "lost-answer",
+        "forgetful-client";
+    "The leader's job": "job-one-primary", "job-paused-holder", "job-fencing-token", "job-tasks-failover",
+        "job-work-twice", "job-stale-reader", "job-monotonic-reader";
+};
 
 pub const LESSONS: &[Exercise] = faultline_kit::lessons! {
     "leader-in-the-minority": "The leader in the minority", 8 minutes;

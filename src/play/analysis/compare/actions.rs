@@ -1,10 +1,11 @@
 //! Applies an action to all compared runs at once.
 
+use crate::session::Recast;
 use crate::{RunId, STEPS_PER_MOVE_MAX, ScheduledAction, Session};
 use faultline_sim::view::Envelope;
-use faultline_sim::{Input, InputError, StepIndex, Time};
+use faultline_sim::{Input, InputError, StepIndex, Time, tr};
 
-use super::{Runs, Side};
+use super::{Kind, Runs, Side, Skipped};
 
 /// The result of applying an action to all runs.
 pub struct ActionResults {
@@ -23,10 +24,15 @@ impl ActionResults {
 
 impl Runs {
     /// Applies `inputs` to all runs at the current time, as a single action. `side` is the index of the side on which
-    /// the learner acted. If an input targets a message of that side, the other runs apply the input to their
-    /// corresponding message. If no input is valid in a run, that run's result gives the reason. In a manual network,
-    /// the consequences of the action are played too.
+    /// the learner acted. The other runs apply it to their corresponding nodes and messages, so killing the leader kills
+    /// each run's leader. If no input is valid in a run, that run's result gives the reason. In a manual network, the
+    /// consequences of the action are played too.
     pub fn act(&mut self, side: usize, inputs: &[Input]) -> ActionResults {
+        if inputs.iter().any(|input| self.would_erase_difference(input)) {
+            let why = || Err(InputError(tr!("the runs differ in this setting").into()));
+            let told = self.sides.iter().map(|_| why()).collect();
+            return ActionResults { told, changed_past: false };
+        }
         if let Some(session) = self.single_session() {
             session.begin_move();
         }
@@ -38,17 +44,20 @@ impl Runs {
             Some(&flight.message)
         };
 
-        let inputs: Vec<_> = inputs.iter().map(|input| (input, message(input))).collect();
+        let own: Vec<_> = inputs.iter().map(|it| (it.clone(), message(it).cloned())).collect();
+        let recast: Vec<_> = (0..self.sides.len()).map(|to| self.recast(side, to, &own)).collect();
         let before: Vec<_> = self
             .sides
             .iter()
             .map(|side| (side.session.run_id(), side.session.position()))
             .collect();
 
-        let results: Vec<_> = self.sides.iter_mut().map(|side| side.act(&inputs)).collect();
+        let (results, rejected): (Vec<_>, Vec<_>) =
+            self.sides.iter_mut().zip(&recast).map(|(side, inputs)| side.act(inputs)).unzip();
         let mut changed_past = false;
         if results.iter().any(Result::is_ok) {
             self.action_count += 1;
+            self.note_skipped(inputs, &rejected);
             for (side, &(run, step)) in self.sides.iter_mut().zip(&before) {
                 side.session.record_action_number(
                     self.action_count,
@@ -69,6 +78,40 @@ impl Runs {
         }
 
         ActionResults { told: results, changed_past }
+    }
+
+    /// Returns whether an input would give all runs one value of a setting in which they differ.
+    pub fn would_erase_difference(&self, input: &Input) -> bool {
+        let Input::Set(name, _) = input else { return false };
+        let sessions = self.sides.iter().map(|side| &side.session);
+        let mut values = sessions.filter_map(|it| it.lab().param(name).map(|_| it.param(name)));
+        self.kind != Kind::Runs && values.next().is_some_and(|first| values.any(|it| it != first))
+    }
+
+    /// Returns the inputs that do in the side `to` what these do in the side `from`.
+    fn recast(&self, from: usize, to: usize, inputs: &[Targeted]) -> Vec<Targeted> {
+        // Forked runs differ in their actions, so a node's part in one says nothing about another.
+        if from == to || self.kind == Kind::Runs {
+            return inputs.to_vec();
+        }
+
+        let mut recast = Recast::between(&self.sides[from].session, &self.sides[to].session);
+        let map = |(input, message): &Targeted| {
+            (recast.input(input.clone()), message.as_ref().map(|it| recast.message(it)))
+        };
+        inputs.iter().map(map).collect()
+    }
+
+    /// Remembers each input of the latest action that only some sides have rejected.
+    fn note_skipped(&mut self, inputs: &[Input], rejected: &[Vec<usize>]) {
+        let is_shared = |index: &&usize| rejected.iter().all(|it| it.contains(index));
+        for (side, indices) in rejected.iter().enumerate() {
+            for index in indices.iter().filter(|it| !is_shared(it)) {
+                let action = inputs[*index].to_string();
+                let number = Some(self.action_count);
+                self.skipped.push(Skipped { side, time: self.clock(), action, number });
+            }
+        }
     }
 
     /// Returns each side's name and the actions that the learner has performed on that side, excluding undone actions.
@@ -93,18 +136,21 @@ impl Runs {
     }
 }
 
+/// An input, with the message that it targets, if any.
+type Targeted = (Input, Option<Envelope>);
+
 impl Side {
-    /// Applies the valid inputs of an action, and describes the result. Each input is paired with the message that it
-    /// targets, if any.
-    fn act(&mut self, inputs: &[(&Input, Option<&Envelope>)]) -> Result<String, InputError> {
+    /// Applies the valid inputs of an action. Returns a description of the result, and the indices of the others.
+    fn act(&mut self, inputs: &[Targeted]) -> (Result<String, InputError>, Vec<usize>) {
         let run = self.session.run_id();
         let fork_point = (self.session.position(), self.session.clock());
         let mut sentences = Vec::new();
         let mut refused = None;
-        for (input, message) in inputs {
+        let mut rejected = Vec::new();
+        for (index, (input, message)) in inputs.iter().enumerate() {
             let acted = match message {
                 Some(message) => self.session.act_like(input, message),
-                None => self.session.act((*input).clone()),
+                None => self.session.act(input.clone()),
             };
             match acted {
                 Ok(acted) => {
@@ -113,21 +159,25 @@ impl Side {
                     }
                     sentences.push(self.session.sentence(&acted.step));
                 }
-                Err(why) => refused = refused.or(Some(why)),
+                Err(why) => {
+                    refused = refused.or(Some(why));
+                    rejected.push(index);
+                }
             }
         }
 
         if let Some(why) = refused
             && sentences.is_empty()
         {
-            return Err(why);
+            return (Err(why), rejected);
         }
 
         self.switch_track(run, fork_point);
         if self.track.position() > 0 {
-            self.record_steps();
+            self.track.sample(&self.session);
+            self.track.extend(&self.session);
         }
-        Ok(sentences.join(" "))
+        (Ok(sentences.join(" ")), rejected)
     }
 
     /// Switches to the outcome history (track) of the session's current run, after an action, an undo or a redo at

@@ -92,7 +92,7 @@ impl Runs {
     /// Returns a sentence about the lasting damage, if only one design has any. Otherwise it has the share that each
     /// design has served in time so far, by the [decisive goal](Runs::decisive_goal).
     pub fn design_result(&self) -> Option<String> {
-        self.designs()?;
+        self.designs().filter(|_| self.question.is_none())?;
         if !self.has_same_actions() {
             return Some(tr!("The results are not comparable, because an action applies to only one of the designs.").into());
         }
@@ -133,7 +133,7 @@ impl Runs {
 
     /// Returns the time until which two designs must run to show their results.
     pub(super) fn design_end(&self) -> Option<Time> {
-        self.designs()?;
+        self.designs().filter(|_| !self.is_replay)?;
         let actions = self.sides.iter().filter_map(|side| side.session.inputs().last());
         Some(actions.map(|it| it.time).max().unwrap_or(Time::ZERO) + RECOVERY_TIME)
     }

@@ -70,59 +70,23 @@ impl Outcome {
     }
 }
 
-/// The state of a run, which selects the colour of its outcome.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Health {
-    /// Nothing is amiss.
-    Well,
-    /// There is no failure yet, but users wait, or there is not exactly one leader.
-    Doubtful,
-    /// There is a failure, or an invariant was violated.
-    Ill,
-}
-
 impl Runs {
-    /// Returns the health of one of the runs at the current time.
-    pub fn health(&self, side: &Side) -> Health {
-        let Outcome { leaders, failed, broken } = side.outcome();
-        let has_waiting_users = side.session.run().user_count().waiting > 0;
-        if failed || broken > 0 {
-            Health::Ill
-        } else if has_waiting_users || self.has_leaders() && leaders != 1 {
-            Health::Doubtful
-        } else {
-            Health::Well
-        }
-    }
-
     /// Returns the first recorded time at which the runs' outcomes differ. Runs start up at different speeds, so a
     /// divergence before the first action is reported only if the runs do not diverge after that action.
     pub fn first_divergence(&self) -> Option<Divergence> {
-        let first = self.sides().iter().filter_map(|side| Some(side.session.inputs().next()?.time));
-        first
-            .min()
-            .and_then(|act| self.first_divergence_since(act))
-            .or_else(|| self.first_divergence_since(Time::ZERO))
-    }
+        let tracks = || self.sides().iter().map(|side| &side.track);
+        let known = tracks().map(|it| it.computed_until()).min()?;
+        let mut times: Vec<Time> = tracks().flat_map(|it| it.change_times()).collect();
+        times.retain(|time| *time <= known);
+        times.sort();
 
-    fn first_divergence_since(&self, from: Time) -> Option<Divergence> {
-        let tracks: Vec<_> = self.sides().iter().map(|side| side.track.outcome_changes()).collect();
-        let known = self.sides().iter().map(|side| side.track.computed_until()).min()?;
-        let mut indexes = vec![0; tracks.len()];
-        loop {
-            let next = tracks.iter().zip(&indexes).filter_map(|(track, &index)| track.get(index));
-            let time = next.map(|(time, _)| *time).min().filter(|time| *time <= known)?;
-            for (track, index) in tracks.iter().zip(&mut indexes) {
-                *index += usize::from(track.get(*index).is_some_and(|(at, _)| *at == time));
-            }
-
-            // Every track starts at time zero, so every index is at least 1 by now, and `index - 1` cannot underflow.
-            let outcomes: Vec<Outcome> =
-                tracks.iter().zip(&indexes).map(|(track, &index)| track[index - 1].1).collect();
-            if time >= from && outcomes.windows(2).any(|pair| pair[0] != pair[1]) {
-                return Some(Divergence { time, outcomes });
-            }
-        }
+        let divergence = |time: &Time| {
+            let outcomes: Vec<Outcome> = tracks().map(|it| it.outcome_at(*time)).collect();
+            let differs = outcomes.iter().any(|it| *it != outcomes[0]);
+            differs.then_some(Divergence { time: *time, outcomes })
+        };
+        let acted = times.partition_point(|time| Some(*time) < self.first_action_time());
+        times[acted..].iter().chain(&times[..acted]).find_map(divergence)
     }
 }
 

@@ -10,7 +10,8 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Scene, Service, Span, Violation, msg, tr, trn};
 
-use super::{Kind, Runs, Side, Tally};
+use super::track::Tally;
+use super::{Kind, Runs, Side};
 
 /// Cell text for a metric that does not apply to a run. It is translated where it is shown.
 pub const NOT_APPLICABLE: &str = msg!("not applicable");
@@ -44,7 +45,7 @@ const KEY_METRICS_MAX: usize = 4;
 
 /// The unit of a metric.
 #[derive(Clone, Copy)]
-enum MetricUnit {
+pub(super) enum MetricUnit {
     Count,
     Time,
 }
@@ -76,18 +77,19 @@ impl Runs {
         };
         let mut figures = Vec::new();
 
-        let clients = tallies.iter().any(|tally| tally.client_messages > 0);
+        let counts = self.sides().iter().map(|side| side.session.run().message_counts());
+        let (of_nodes, of_clients): (Vec<_>, Vec<_>) =
+            counts.map(|(a, b)| (Some(a), Some(b))).unzip();
+        let any = |counts: &[Option<u64>]| counts.iter().any(|it| *it > Some(0));
         // Omit this row if all messages involve clients, as in a lab with a single server.
-        if !clients || tallies.iter().any(|tally| tally.messages > 0) {
+        if !any(&of_clients) || any(&of_nodes) {
             let means = tr!("Messages between nodes, not counting clients.");
-            figures.push(key(counted(tr!("Messages"), means, MetricUnit::Count, |t| t.messages)));
+            figures.push(key(numeric_row(tr!("Messages"), means, MetricUnit::Count, of_nodes)));
         }
 
-        if clients {
+        if any(&of_clients) {
             let means = tr!("Messages to and from clients.");
-            figures.push(counted(tr!("Client messages"), means, MetricUnit::Count, |t| {
-                t.client_messages
-            }));
+            figures.push(numeric_row(tr!("Client messages"), means, MetricUnit::Count, of_clients));
         }
 
         if self.has_leaders() {
@@ -113,7 +115,8 @@ impl Runs {
 
         figures.extend(self.lost_writes_row(&scenes).map(key));
         let means = tr!("How long the system failed at its job.");
-        figures.push(key(counted(tr!("Downtime"), means, MetricUnit::Time, |t| t.failing.us())));
+        let failing = scenes.iter().map(|it| Some(it.observations.failures.duration(it.time).us()));
+        figures.push(key(numeric_row(tr!("Downtime"), means, MetricUnit::Time, failing.collect())));
 
         let common = matches!(self.kind, Kind::Labs(_));
         let labs = self.sides().iter().map(|side| side.session.lab());
@@ -199,7 +202,9 @@ impl Runs {
             return None;
         }
 
-        let texts = scenes.iter().zip(pair.writes).map(|(scene, durability_invariants)| {
+        let texts = scenes.iter().zip(self.sides()).map(|(scene, side)| {
+            let durability_invariants =
+                pair.writes[usize::from(side.session.lab().id != pair.labs[0])];
             if let Some(metric) =
                 scene.metrics.iter().find(|metric| metric.name == WRITES_LOST_METRIC)
             {
@@ -269,7 +274,7 @@ fn text_row(name: &str, means: &str, texts: Vec<String>) -> Figure {
     Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }
 }
 
-fn format_value(value: u64, unit: MetricUnit) -> String {
+pub(super) fn format_value(value: u64, unit: MetricUnit) -> String {
     match unit {
         MetricUnit::Count => value.to_string(),
         MetricUnit::Time if value == 0 => "0 ms".to_string(),

@@ -3,8 +3,8 @@
 //! [`Runs`] plays up to four [`SideSetup`]s together. It can compare runs that were forked from each other by
 //! acting in the past, one script under several setups (variant, parameter or seed), or one script in two labs. Each
 //! side has its own session. Time advances in all sessions together, and the learner's actions apply to all sessions.
-//! The results are computed from the runs: the first [difference](Difference), the [outcome](Outcome) over time, and
-//! the [metrics](Figure).
+//! The results are computed from the runs: the first [difference](Difference), the [outcome](Outcome) over time, the
+//! [score](Score) and the [metrics](Figure). A [`Question`] is a lab's written entrance to a comparison.
 
 mod actions;
 mod designs;
@@ -12,32 +12,36 @@ mod difference;
 mod metrics;
 pub mod pairs;
 mod playback;
+mod question;
 mod request;
-pub mod suggestions;
+mod score;
 mod table;
 mod track;
 mod undo;
-
-use std::rc::Rc;
+mod what_if;
 
 use crate::analysis::compare::pairs::Pair;
-use faultline_sim::{NodeId, Span, Step, StepIndex, Time, tr};
+use faultline_sim::{NodeId, SharedSort, Span, StepIndex, Time, tr};
 
 use crate::script::{Line, Script, TIME_MAX, Trigger};
 use crate::{ActionFilter, CHANGE_MAX, Halt, RunId, STEPS_MAX, Session};
 
 pub use actions::ActionResults;
 pub use designs::DesignBaseline;
-pub use difference::Health;
 pub use difference::{Difference, Divergence};
 pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
 pub use playback::Move;
+pub use question::{Change, Question, QuestionSide};
 pub use request::{Request, story_for};
+pub use score::{Quantity, Score, ScoreRow};
 pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
-pub use track::{Outcome, Tally};
+pub use track::Outcome;
 pub use undo::Reversal;
+pub use what_if::Skipped;
 
+use score::Baseline;
 use track::OutcomeHistory;
+use what_if::Rehearsal;
 
 /// Maximum number of runs in a comparison.
 pub const SIDES_MAX: usize = 4;
@@ -83,6 +87,15 @@ pub struct Runs {
     action_count: u32,
     /// The time up to which the runs are precomputed, once it is known.
     precompute_target: Option<Time>,
+    /// Whether the runs repeat one that the learner has made, and so end where that ends.
+    is_replay: bool,
+    /// The replays that must still become the scripts of their sides.
+    rehearsals: Vec<Rehearsal>,
+    /// The question that names the sides and chooses the measures.
+    question: Option<Question>,
+    /// The actions that a side could not take.
+    skipped: Vec<Skipped>,
+    baseline: Option<Baseline>,
 }
 
 /// One run in a comparison.
@@ -110,13 +123,43 @@ impl Runs {
         }
         let parts = &parts[..parts.len().min(SIDES_MAX)];
         let sides = parts.iter().map(Side::new).collect::<Result<Vec<Side>, String>>()?;
-        Ok(Runs { kind, sides, action_count: 0, precompute_target: None })
+        Ok(Runs::of_sides(kind, sides))
+    }
+
+    /// Starts the runs of a request. Fails like [`Runs::new`].
+    pub fn open(request: &Request) -> Result<Runs, String> {
+        let rehearsals = request.replays.iter().map(|(side, actions)| {
+            Rehearsal::new(*side, &request.parts[*side].script.setup, actions.clone())
+        });
+
+        let mut runs = Runs {
+            is_replay: !request.replays.is_empty(),
+            rehearsals: rehearsals.collect::<Result<_, _>>()?,
+            question: request.question.clone(),
+            skipped: request.skipped.clone(),
+            ..Runs::new(request.kind, &request.parts)?
+        };
+        runs.name_sides();
+        Ok(runs)
     }
 
     /// Wraps a single session as a comparison with one side.
     pub fn of_one(session: Session) -> Runs {
-        let sides = vec![Side::from_session(String::new(), String::new(), session)];
-        Runs { kind: Kind::Runs, sides, action_count: 0, precompute_target: None }
+        Runs::of_sides(Kind::Runs, vec![Side::from_session(String::new(), String::new(), session)])
+    }
+
+    fn of_sides(kind: Kind, sides: Vec<Side>) -> Runs {
+        Runs {
+            kind,
+            sides,
+            action_count: 0,
+            precompute_target: None,
+            is_replay: false,
+            rehearsals: Vec::new(),
+            question: None,
+            skipped: Vec::new(),
+            baseline: None,
+        }
     }
 
     /// Puts all runs into the current language, and takes their new names from `parts`.
@@ -126,6 +169,7 @@ impl Runs {
             side.what = part.what.clone();
         }
         self.sides.iter_mut().for_each(|side| side.session.retranslate());
+        self.name_sides();
 
         let Some((first, others)) = self.sides.split_first_mut() else { return };
         for other in others {
@@ -160,24 +204,40 @@ impl Runs {
     /// about `max_steps` steps. Returns true when finished, with the clock at the end.
     pub fn prepare(&mut self, max_steps: u64) -> bool {
         let mut left = max_steps;
-        while let Some(side) = self.sides.iter_mut().find(|side| !side.is_precomputed()) {
-            let next =
-                side.session.next_at().unwrap_or(PRECOMPUTE_TIME_MAX).min(side.precompute_limit());
-            if left == 0 || !side.advance(next, &mut left) {
+        if !self.rehearse(&mut left) {
+            return false;
+        }
+        for side in self.sides.iter_mut().filter(|side| !side.is_precomputed()) {
+            if !side.advance_until(TIME_MAX, &mut left, Side::is_precomputed) {
                 return false;
             }
         }
+        self.name_sides();
 
-        let settle = match self.kind {
-            Kind::Runs => Span::ZERO,
-            Kind::Setups | Kind::Labs(_) => SETTLE_TIME,
-        };
+        let settle =
+            if self.is_replay || self.kind == Kind::Runs { Span::ZERO } else { SETTLE_TIME };
         let through = self.sides.iter().map(|side| side.script_end()).max().unwrap_or(Time::ZERO);
 
         // Compute the target time only once. Otherwise every later call would add the settling time again.
         let end = self.end().max(self.design_end().unwrap_or(Time::ZERO));
         let ready_at = *self.precompute_target.get_or_insert((through + settle).max(end));
         self.advance(ready_at, &mut left)
+    }
+
+    /// Returns the share of the preparation that is done, if the request names the time at which it ends.
+    pub fn progress(&self, request: &Request) -> Option<f64> {
+        let end = request.at?.0.max(1) as f64;
+        let rehearsals = self.rehearsals.iter().map(Rehearsal::clock);
+        let clocks = rehearsals.chain(self.sides.iter().map(|it| it.track.computed_until()));
+
+        let finished = request.replays.len() - self.rehearsals.len();
+        let done = clocks.map(|it| (it.0 as f64 / end).min(1.0)).sum::<f64>() + finished as f64;
+        Some(done / (self.sides.len() + request.replays.len()) as f64)
+    }
+
+    /// Returns the time of the first action in any run.
+    fn first_action_time(&self) -> Option<Time> {
+        self.sides.iter().filter_map(|side| Some(side.session.inputs().next()?.time)).min()
     }
 
     // ---- navigation ----
@@ -269,7 +329,7 @@ impl Runs {
         // out on every call.
         let mut order: Vec<usize> = (0..self.sides.len()).collect();
         let clock = |side: &usize| self.sides[*side].session.clock();
-        order.sort_by_key(clock);
+        order.shared_sort_by_key(clock);
 
         let mut has_reached = true;
         for side in order {
@@ -288,7 +348,8 @@ impl Runs {
 
     /// Compares each side's newly computed steps with those of the first side.
     fn find_differences(&mut self) {
-        if let Kind::Labs(_) = self.kind {
+        // A question is answered by its measures, and this search needs the text of every step.
+        if matches!(self.kind, Kind::Labs(_)) || self.question.is_some() {
             return;
         }
         let [first, others @ ..] = self.sides.as_mut_slice() else { return };
@@ -334,8 +395,9 @@ impl Side {
 
     /// Returns whether precomputation is finished, because the script has ended or a limit was reached.
     fn is_precomputed(&self) -> bool {
+        let is_in_reach = |next| next <= self.precompute_limit();
         self.session.waits_for().is_none()
-            || self.track.computed_until() >= self.precompute_limit()
+            || !self.session.next_at().is_some_and(is_in_reach)
             || self.session.position() >= STEPS_MAX
     }
 
@@ -363,40 +425,41 @@ impl Side {
             return true;
         }
 
+        let has_arrived =
+            self.advance_until(time, left, |side| side.session.position() >= STEPS_MAX);
+        if has_arrived && self.session.position() < STEPS_MAX {
+            // A request's deadline may pass after the last step, which changes the outcome without any step.
+            self.session.seek_time(time);
+            self.track.extend(&self.session);
+        }
+        has_arrived
+    }
+
+    /// Processes the new events up to `time`, or until `is_done`. Returns false if the step budget `left` ran out.
+    fn advance_until(&mut self, time: Time, left: &mut u64, is_done: fn(&Side) -> bool) -> bool {
         if self.session.clock() < self.track.computed_until() {
             self.session.seek_time(self.track.computed_until());
         }
-
-        // An action can schedule events for the current instant. The seek above has processed them, so record them
-        // now.
+        // An action can schedule events for the current instant, which the seek above has processed.
         if self.session.position() > self.track.position() {
-            self.record_steps();
+            self.track.sample(&self.session);
         }
 
-        while let Some(due) = self.session.next_at().filter(|due| *due <= time) {
-            if *left == 0 {
-                return false;
-            }
-            let halt = self.session.seek_time(due).halt;
-            let steps = self.record_steps();
-            *left = left.saturating_sub(steps.max(1));
-            if halt == Halt::Full {
-                return true;
+        let next =
+            |side: &Side| side.session.next_at().filter(|due| *due <= time && !is_done(side));
+        while let Some(due) = next(self).filter(|_| *left > 0) {
+            let before = self.session.position();
+            let mut may_have_changed = false;
+            self.session.play_observing(due, |step| may_have_changed |= track::may_change(step));
+
+            *left = left.saturating_sub((self.session.position() - before).max(1));
+            if may_have_changed {
+                self.track.sample(&self.session);
             }
         }
 
-        self.session.seek_time(time);
-        // A request's deadline may have passed since the last step, which changes the outcome without any step.
-        self.track.observe(&self.session, &[]);
-        true
-    }
-
-    /// Adds any missing steps to the track, up to the current position. Returns the number of steps added.
-    fn record_steps(&mut self) -> u64 {
-        let from = self.track.position().min(self.session.position());
-        let steps: Vec<Rc<Step>> = self.session.steps(from..self.session.position());
-        self.track.observe(&self.session, &steps);
-        steps.len() as u64
+        self.track.extend(&self.session);
+        next(self).is_none()
     }
 
     fn last_event_before(&self, now: Time) -> Option<Time> {

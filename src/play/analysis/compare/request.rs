@@ -4,6 +4,7 @@
 //! raft?a=SCRIPT&b=SCRIPT                         complete scripts of forked runs
 //! raft?script=SCRIPT&b=variant=as-printed        one script, and each side's changes to its setup;
 //!                                                `a` defaults to the script's own setup
+//! raft?script=SCRIPT&versus=nodes=3              the script's run, beside a replay of its actions with these changes
 //! raft?scenario=leader-crash&b=seed=7            one of the lab's scenarios
 //! raft?witness=as-printed:1&b=variant=as-printed the variant's first witness script
 //! bully-raft?story=minority-cut&seed=5           one fault scenario in two labs
@@ -11,26 +12,34 @@
 //! ```
 //!
 //! `at=1250` is the time to open at, in milliseconds, and `at=54@1250,61@1250` has the [`Playhead`] of each side.
+//! `question=ID` names the sides and the measures, and each `skipped=b 2000000 crash n5` has a side, the microsecond
+//! and an action that this side could not take.
 //! An unknown parameter produces a notice and stays in the URL.
 
 use crate::analysis::compare::pairs::{PAIRS, Pair, Story, find_pair};
 use crate::explain::names::labels::keyword_label;
 use crate::script::{change_setup, choose, no_scenario, read_with, values};
+use crate::session::PastActions;
 use crate::share::embed::Embed;
 use crate::share::link::{Arrival, CUT, Playhead, seal, unseal};
-use crate::{RunId, Script, Session};
+use crate::{Halt, REPLAY_MAX, RunId, Script, Session};
 use faultline_kit::{Lab, Setup, Variant, VariantKind, catalogue};
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 
-use super::{Kind, Runs, SIDES_MAX, SideSetup};
+use super::{Kind, Question, Runs, SIDES_MAX, SideSetup, Skipped};
 
 /// The query parameters that hold the sides.
 const SIDE_PARAMS: [&str; SIDES_MAX] = ["a", "b", "c", "d"];
 
 /// The other query parameters of a comparison, apart from the [display options](Embed::knows).
-const COMPARISON_PARAMS: [&str; 8] =
-    ["script", "scenario", "witness", "story", "seed", "at", "sum", "end"];
+const COMPARISON_PARAMS: [&str; 11] = [
+    "script", "scenario", "witness", "story", "seed", "at", "sum", "end", "versus", "question",
+    "skipped",
+];
+
+/// Maximum number of skipped actions in a link.
+const SKIPPED_MAX: usize = 100;
 
 /// Query parameters that the page accepts on every route.
 const GLOBAL_PARAMS: [&str; 5] = ["v", "view", "fuzz", "fuzzboard", "fail"];
@@ -54,9 +63,45 @@ pub struct Request {
     pub is_other: bool,
     /// The request as a URL: the path before the `?`, and the query parameters.
     pub address: (String, Vec<(String, String)>),
+    /// The question that names the sides and chooses the measures.
+    pub question: Option<Question>,
+    /// The sides that replay the actions of another run, instead of following their scripts.
+    pub replays: Vec<(usize, PastActions)>,
+    /// The actions that the scripts lack, because a side could not take them.
+    pub skipped: Vec<Skipped>,
 }
 
 impl Request {
+    fn new(kind: Kind, parts: Vec<SideSetup>) -> Request {
+        Request {
+            kind,
+            parts,
+            at: None,
+            playheads: Vec::new(),
+            story: None,
+            notices: Vec::new(),
+            is_other: false,
+            address: Default::default(),
+            question: None,
+            replays: Vec::new(),
+            skipped: Vec::new(),
+        }
+    }
+
+    /// Returns a request whose sides have names and setups, but no actions.
+    pub(super) fn of_names(setups: &[Setup]) -> Request {
+        let script =
+            |setup: &Setup| Script { setup: setup.clone(), lines: Vec::new(), digest: None };
+        let parts = named_parts(setups.iter().map(script).collect());
+        let address = (setups[0].lab().id.into(), Vec::new());
+        Request { address, ..Request::new(Kind::Setups, parts) }
+    }
+
+    /// Returns the sides with their names in the current language.
+    pub fn renamed_parts(&self) -> Vec<SideSetup> {
+        named_parts(self.parts.iter().map(|it| it.script.clone()).collect())
+    }
+
     /// Parses a URL whose path `id` names a lab or a pair from `labs`. If the name is unknown, the error lists the
     /// valid names.
     pub fn read(
@@ -84,6 +129,17 @@ impl Request {
                 request.notices.push(format!("`at={at:.30}` is not a time in ms"));
             }
         }
+
+        if let Some(id) = query_value(query, "question") {
+            let session = Session::new(request.parts[0].script.setup.clone())?;
+            request.question = Question::all(&session).into_iter().find(|it| it.id == id);
+            if request.kind == Kind::Runs {
+                request.kind = Kind::Setups;
+            }
+        }
+        let skipped = query.iter().filter(|(name, _)| name == "skipped").take(SKIPPED_MAX);
+        let skipped = skipped.filter_map(|(_, text)| parse_skipped(text));
+        request.skipped = skipped.filter(|it| it.side < request.parts.len()).collect();
 
         if arrival == Arrival::Cut {
             request.notices.push(translate(CUT).to_string());
@@ -145,16 +201,7 @@ impl Request {
             .map(|(part, side)| query_pair(side, part.script.to_string()));
 
         let address = (session.lab().id.to_string(), seal(query.collect()));
-        Some(Request {
-            kind: Kind::Runs,
-            parts,
-            at,
-            playheads: Vec::new(),
-            story: None,
-            notices: Vec::new(),
-            is_other: false,
-            address,
-        })
+        Some(Request { at, address, ..Request::new(Kind::Runs, parts) })
     }
 
     /// Compares one script under several setups of its lab.
@@ -168,19 +215,13 @@ impl Request {
         setups: &[Setup],
         adapt: &dyn Fn(Setup) -> Script,
     ) -> Request {
-        let part = |setup: &Setup| SideSetup {
-            name: distinguishing_name(setup, setups),
-            what: translate(setup.variant().what).to_string(),
-            script: adapt(setup.clone()),
-        };
-
         let mut query = vec![query_pair("script", script.to_string())];
         let sides = setups.iter().zip(SIDE_PARAMS);
         query.extend(
             sides.map(|(setup, side)| query_pair(side, describe_changes(setup, &script.setup))),
         );
 
-        let parts: Vec<SideSetup> = setups.iter().take(SIDES_MAX).map(part).collect();
+        let parts = named_parts(setups.iter().take(SIDES_MAX).cloned().map(adapt).collect());
         // A program cannot be expressed as a `name=value` change to the setup, so each side needs its whole script in
         // the URL.
         if setups.iter().any(|setup| setup.program() != script.setup.program())
@@ -194,16 +235,7 @@ impl Request {
         }
 
         let address = (script.setup.lab().id.to_string(), seal(query));
-        Request {
-            kind: Kind::Setups,
-            parts,
-            at: None,
-            playheads: Vec::new(),
-            story: None,
-            notices: Vec::new(),
-            is_other: false,
-            address,
-        }
+        Request { address, ..Request::new(Kind::Setups, parts) }
     }
 }
 
@@ -217,7 +249,7 @@ impl Runs {
     ) -> Vec<(String, String)> {
         let at = playheads.iter().map(Playhead::to_string).collect::<Vec<_>>();
         let at = query_pair("at", at.join(","));
-        if !self.has_actions() {
+        if !self.has_actions() && !opened.is_empty() {
             let (mut query, _) = unseal(opened);
             query.retain(|(name, _)| name != "at");
             query.push(at);
@@ -238,8 +270,23 @@ impl Runs {
             query_pair(name, script.to_string())
         });
 
-        seal(opened.iter().filter(is_preserved).cloned().chain(scripts).chain([at]).collect())
+        let question = self.question().map(|it| query_pair("question", it.id.into()));
+        let skipped =
+            self.skipped().take(SKIPPED_MAX).map(|Skipped { side, time, action, .. }| {
+                query_pair("skipped", format!("{} {} {action}", SIDE_PARAMS[*side], time.0))
+            });
+
+        let kept = opened.iter().filter(is_preserved).cloned();
+        seal(kept.chain(scripts).chain(question).chain(skipped).chain([at]).collect())
     }
+}
+
+fn parse_skipped(text: &str) -> Option<Skipped> {
+    let mut words = text.splitn(3, ' ');
+    let name = words.next()?;
+    let side = SIDE_PARAMS.iter().position(|it| *it == name)?;
+    let time = Time(words.next()?.parse().ok()?);
+    Some(Skipped { side, time, action: words.next()?.into(), number: None })
 }
 
 /// Returns the pair's scenario with this id, or its first scenario as a fallback.
@@ -292,6 +339,11 @@ fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Re
         notices.extend(choose(&mut script.setup, name, value).err());
     }
 
+    if let Some(words) = query_value(query, "versus") {
+        let is_other = !notices.is_empty();
+        return Ok(Request { notices, is_other, ..request_versus(&script, words)? });
+    }
+
     let mut setups: Vec<Setup> = Vec::new();
     for words in sides {
         match changed_setup(&script.setup, words) {
@@ -305,6 +357,23 @@ fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Re
     Ok(Request { notices, is_other, ..Request::of_setups(&script, &setups) })
 }
 
+/// Plays a script to its end, and compares that run with other settings.
+fn request_versus(script: &Script, words: &str) -> Result<Request, String> {
+    let mut session = Session::play_script(script).map_err(|why| why.to_string())?;
+    if session.follow_script(REPLAY_MAX).halt == Halt::Busy {
+        return Err(tr!(
+            "With `versus`, a script must end within {steps} steps",
+            steps = REPLAY_MAX
+        ));
+    }
+
+    let wanted = changed_setup(&session.setup_now(), words)?;
+    if wanted == session.setup_now() {
+        return Err(tr!("`versus` must change a setting, as in `versus=\"seed=2\"`").into());
+    }
+    Ok(Request { playheads: Vec::new(), ..Request::of_change(&session, &wanted)? })
+}
+
 /// Builds a request from one complete script per side.
 fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, String> {
     let mut parts = Vec::new();
@@ -314,25 +383,28 @@ fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, St
         parts.push(SideSetup { name, what: String::new(), script });
     }
 
-    let setups: Vec<Setup> = parts.iter().map(|part| part.script.setup.clone()).collect();
-    let mut kind = Kind::Runs;
-    if setups.iter().any(|setup| *setup != setups[0]) {
-        kind = Kind::Setups;
-        parts
-            .iter_mut()
-            .for_each(|part| part.name = distinguishing_name(&part.script.setup, &setups));
+    if parts.iter().all(|part| part.script.setup == parts[0].script.setup) {
+        return Ok(Request::new(Kind::Runs, parts));
     }
+    Ok(Request::new(Kind::Setups, named_parts(parts.into_iter().map(|it| it.script).collect())))
+}
 
-    Ok(Request {
-        kind,
-        parts,
-        at: None,
-        playheads: Vec::new(),
-        story: None,
-        notices: Vec::new(),
-        is_other: false,
-        address: Default::default(),
-    })
+/// Names each script by its lab if the labs differ, and otherwise by what distinguishes its setup.
+fn named_parts(scripts: Vec<Script>) -> Vec<SideSetup> {
+    let setups: Vec<Setup> = scripts.iter().map(|it| it.setup.clone()).collect();
+    let differs = |of: fn(&Setup) -> &str| setups.iter().any(|it| of(it) != of(&setups[0]));
+
+    let part = |script: Script| {
+        let setup = &script.setup;
+        let (name, what) = if differs(|it| it.lab().id) {
+            (translate(setup.lab().title).into(), setup.lab().summary)
+        } else {
+            let what = if differs(|it| it.variant().name) { setup.variant().what } else { "" };
+            (distinguishing_name(setup, &setups), what)
+        };
+        SideSetup { name, what: translate(what).into(), script }
+    };
+    scripts.into_iter().map(part).collect()
 }
 
 /// Returns the script that all setups share.
@@ -503,35 +575,21 @@ fn parse_pair_request(
         .both(labs)
         .ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = pair.id))?;
 
-    let mut parts = Vec::new();
+    let mut scripts = Vec::new();
     for (lab, side) in both.into_iter().zip(SIDE_PARAMS) {
         let words = query_value(query, side).unwrap_or_default();
         let script = if words.starts_with("lab ") {
-            read_with(words, &[lab]).map_err(|why| format!("{}: {why}", lab.title))?
+            read_with(words, &both).map_err(|why| format!("{}: {why}", lab.title))?
         } else {
             let setup = changed_setup(&Setup::new(lab, seed), words)?;
             parse_leniently(&setup, own.unwrap_or(story.script), &mut notices)?
         };
-
-        parts.push(SideSetup {
-            name: translate(lab.title).to_string(),
-            what: translate(lab.summary).to_string(),
-            script,
-        });
+        scripts.push(script);
     }
 
-    let kind = Kind::Labs(pair);
-    let story = own.is_none().then_some(story.id);
-    Ok(Request {
-        kind,
-        parts,
-        at: None,
-        playheads: Vec::new(),
-        story,
-        notices,
-        is_other,
-        address: Default::default(),
-    })
+    let has_scripts = query_value(query, "question").is_some();
+    let story = (own.is_none() && !has_scripts).then_some(story.id);
+    Ok(Request { story, notices, is_other, ..Request::new(Kind::Labs(pair), named_parts(scripts)) })
 }
 
 /// Parses script lines for a setup. Lines that are invalid in its lab are skipped, with a notice for each.

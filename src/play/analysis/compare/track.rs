@@ -1,8 +1,6 @@
-//! The history of a run's outcome and counters over time.
+//! The history of a run's outcome over time.
 
-use std::rc::Rc;
-
-use faultline_sim::{Cause, Condition, Look, NodeId, Span, Step, StepIndex, Time};
+use faultline_sim::{Cause, Condition, Look, Span, Step, StepIndex, Time};
 
 use crate::Session;
 
@@ -17,59 +15,48 @@ pub struct Outcome {
     pub broken: u32,
 }
 
-/// Cumulative counters of a run up to a point in time.
+/// The leadership of a run up to a point in time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Tally {
-    /// Number of messages between nodes.
-    pub messages: u64,
-    /// Number of messages to and from clients.
-    pub client_messages: u64,
+pub(super) struct Tally {
     /// Maximum number of simultaneous leaders.
     pub most_leaders: u32,
     /// Total time without a leader.
     pub leaderless: Span,
     /// Total time with two or more leaders.
     pub rivals: Span,
-    /// Total time during which the service was failing.
-    pub failing: Span,
-    /// Number of invariant violations.
-    pub broken: u32,
 }
 
-/// The samples of one run, in time order.
-#[derive(Default)]
+/// The outcomes of one run, as far as it has been computed.
+#[derive(Clone, Default)]
 pub(super) struct OutcomeHistory {
+    /// The changes of the leaders and the violations, in time order.
     samples: Vec<Sample>,
+    /// The start and the end of each failure.
+    failures: Vec<(Time, Time)>,
     computed_until: Time,
     /// Number of steps recorded.
     position: StepIndex,
 }
 
-/// A run's outcome from `time` until the next sample, and its cumulative counters up to `time`.
+/// A run's leaders and violations from `time` until the next sample, and its tally up to `time`.
 #[derive(Clone, Copy, Default)]
 struct Sample {
     /// Number of steps that the sample covers.
     position: StepIndex,
     time: Time,
-    outcome: Outcome,
+    leaders: u32,
+    broken: u32,
     tally: Tally,
 }
 
 impl Sample {
-    /// Extends the tally to `time`, assuming that the outcome has not changed.
+    /// Extends the tally to `time`, assuming that the leaders have not changed.
     fn tally_at(&self, time: Time) -> Tally {
         let mut tally = self.tally;
-        let passed = time.since(self.time);
-        let Outcome { leaders, failed, .. } = self.outcome;
-        if leaders == 0 {
-            tally.leaderless += passed;
-        }
-
-        if leaders > 1 {
-            tally.rivals += passed;
-        }
-        if failed {
-            tally.failing += passed;
+        match self.leaders {
+            0 => tally.leaderless += time.since(self.time),
+            1 => {}
+            _ => tally.rivals += time.since(self.time),
         }
         tally
     }
@@ -86,53 +73,36 @@ impl OutcomeHistory {
         self.position
     }
 
-    /// Records newly computed steps. `session` must be positioned just after the last of them.
-    pub fn observe(&mut self, session: &Session, steps: &[Rc<Step>]) {
+    /// Records the leaders and the violations. Call it after each instant with a step that [may change](may_change) them.
+    pub fn sample(&mut self, session: &Session) {
         let time = session.clock();
-        self.computed_until = self.computed_until.max(time);
-        self.record_deadline_failures(session);
+        let nodes = session.run().outline().nodes;
+        let leads = nodes.iter().filter(|it| it.condition == Condition::Up);
+        let leaders = leads.filter(|it| it.view.look == Look::Leader).count() as u32;
+        let broken = session.run().violations().len() as u32;
 
         let last = self.samples.last().copied().unwrap_or_default();
-        let mut tally = last.tally_at(time);
-        let mut outcome = last.outcome;
-        let mut turned = false;
-        for step in steps {
-            count_messages(step, &mut tally);
-            outcome.broken += u32::from(step.violation.is_some());
-            turned |= may_change_leaders(step);
-        }
-
-        if turned {
-            outcome.leaders = count_leaders(session);
-        }
-        outcome.failed = session.service().failed;
-        tally.broken = outcome.broken;
-        tally.most_leaders = tally.most_leaders.max(outcome.leaders);
-
-        if !steps.is_empty() {
-            self.position = session.position();
-            self.samples.push(Sample { position: self.position, time, outcome, tally });
+        if (leaders, broken) != (last.leaders, last.broken) {
+            let mut tally = last.tally_at(time);
+            tally.most_leaders = tally.most_leaders.max(leaders);
+            self.samples.push(Sample {
+                position: session.position(),
+                time,
+                leaders,
+                broken,
+                tally,
+            });
         }
     }
 
-    /// Records each start or end of a service failure that has occurred since the last step. Such a change is caused by
-    /// a deadline passing, not by a step.
-    fn record_deadline_failures(&mut self, session: &Session) {
-        let failures = session.failures();
-        let lasts = session.service().failed;
-        let since = self.samples.last().map_or(Time::ZERO, |sample| sample.time);
-        let first = failures.partition_point(|(_, until)| *until <= since).saturating_sub(1);
-        let changes =
-            failures[first..].iter().flat_map(|&(from, until)| [(from, true), (until, false)]);
+    /// Records that the run has been computed up to its playhead.
+    pub fn extend(&mut self, session: &Session) {
+        self.computed_until = self.computed_until.max(session.clock());
+        self.position = session.position();
 
-        let count = 2 * (failures.len() - first) - usize::from(lasts && !failures.is_empty());
-        for (time, failed) in changes.take(count).filter(|(time, _)| *time > since) {
-            let last = self.samples.last().copied().unwrap_or_default();
-            let outcome = Outcome { failed, ..last.outcome };
-            // Record the sample at the current position. The latest steps may have caused the change, so a run that
-            // forks before those steps must not inherit the sample.
-            let position = session.position();
-            self.samples.push(Sample { position, time, outcome, tally: last.tally_at(time) });
+        session.failures().clone_into(&mut self.failures);
+        if let Some((_, end)) = self.failures.last_mut().filter(|_| session.service().failed) {
+            *end = Time(u64::MAX);
         }
     }
 
@@ -141,33 +111,26 @@ impl OutcomeHistory {
         let kept = self.samples.partition_point(|it| it.time <= time && it.position <= position);
         OutcomeHistory {
             samples: self.samples[..kept].to_vec(),
+            failures: self.failures.clone(),
             computed_until: self.computed_until.min(time),
             position: self.position.min(position),
         }
     }
 
     pub(crate) fn outcome_at(&self, time: Time) -> Outcome {
-        self.sample_at(time).outcome
+        let Sample { leaders, broken, .. } = self.sample_at(time);
+        let begun = &self.failures[..self.failures.partition_point(|(start, _)| *start <= time)];
+        Outcome { leaders, broken, failed: begun.last().is_some_and(|(_, end)| time < *end) }
     }
 
     pub(crate) fn tally_at(&self, time: Time) -> Tally {
         self.sample_at(time).tally_at(time)
     }
 
-    /// Returns the time and new value of each change of the outcome.
-    pub(crate) fn outcome_changes(&self) -> Vec<(Time, Outcome)> {
-        let mut outcomes: Vec<(Time, Outcome)> = vec![(Time::ZERO, Outcome::default())];
-        for sample in &self.samples {
-            let (time, outcome) = outcomes[outcomes.len() - 1];
-            if outcome == sample.outcome {
-                continue;
-            }
-            if time == sample.time {
-                outcomes.pop();
-            }
-            outcomes.push((sample.time, sample.outcome));
-        }
-        outcomes
+    /// Returns the times at which the outcome may have changed, in no order.
+    pub(crate) fn change_times(&self) -> impl Iterator<Item = Time> {
+        let failures = self.failures.iter().flat_map(|(start, end)| [*start, *end]);
+        self.samples.iter().map(|it| it.time).chain(failures)
     }
 
     fn sample_at(&self, time: Time) -> Sample {
@@ -176,29 +139,9 @@ impl OutcomeHistory {
     }
 }
 
-fn count_messages(step: &Step, tally: &mut Tally) {
-    let outside = |id: NodeId| id.is_client();
-    for sent in &step.sent {
-        if outside(sent.message.from) || outside(sent.message.to) {
-            tally.client_messages += 1;
-        } else {
-            tally.messages += 1;
-        }
-    }
-}
-
-/// Returns whether a node may have gained or lost leadership in this step.
-fn may_change_leaders(step: &Step) -> bool {
-    let roles = |field: &str| matches!(field, "role" | "condition");
+/// Returns whether a step may have changed the leaders or the violations.
+pub(super) fn may_change(step: &Step) -> bool {
     matches!(step.cause, Cause::Start | Cause::Input { .. })
-        || step.changes.iter().any(|change| roles(change.field))
-}
-
-fn count_leaders(session: &Session) -> u32 {
-    let scene = session.scene();
-    let leads = scene
-        .nodes
-        .iter()
-        .filter(|node| node.condition == Condition::Up && node.view.look == Look::Leader);
-    leads.count() as u32
+        || step.violation.is_some()
+        || step.changes.iter().any(|change| matches!(change.field, "role" | "condition"))
 }

@@ -36,10 +36,9 @@ impl FigurePage {
 
         let toggle = ctx.link().callback(|_: MouseEvent| FigureMsg::TogglePlayback);
         let reset = ctx.link().callback(|_: MouseEvent| FigureMsg::Reset);
-        let progress = format!("--progress:{}", decimal(figure.progress().unwrap_or_default(), 2));
         let has_controls = !offers.is_empty() || !figure.sliders.is_empty();
 
-        let preview_end = figure.preview.last().map_or(figure.start, |scene| scene.time);
+        let preview_end = figure.preview.last().map_or(figure.scrubber.start, |scene| scene.time);
         html! {
             <main class="figure" data-playing={self.is_running().to_string()} data-changed={
                 figure.is_changed().to_string()
@@ -58,12 +57,12 @@ impl FigurePage {
                     </div>
                 }
                 <div class="figure-bar">
-                    <span class="figure-progress" ~style={progress}>
-                        { icon_button("figure-play", icon, name, toggle) }
-                    </span>
-                    { self.render_caption() }
+                    { icon_button("figure-play", icon, name, toggle) }
+                    { self.render_scrubber(ctx) }
                     { icon_button("figure-reset", Icon::Undo, tr!("Undo my changes"), reset) }
+                    { self.render_link(ctx) }
                 </div>
+                { self.render_caption() }
             </main>
         }
     }

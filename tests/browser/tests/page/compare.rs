@@ -11,7 +11,7 @@ fn leader_count(page: &Page, run: &str) -> usize {
 
 /// Waits until the runs have been computed and are shown.
 fn wait_until_ready(page: &Page) {
-    page.wait_until("the figures", "document.querySelectorAll('.figure').length > 0");
+    page.wait_until("the runs", "document.querySelector('[data-preparing=false]')");
     page.wait_until("the runs to be ready", "!document.querySelector('.play').disabled");
 }
 
@@ -100,15 +100,15 @@ fn playback_controls_apply_to_all_runs() {
 #[test]
 fn the_dialog_stays_open_while_a_comparison_is_downloaded() {
     let page = Page::open("#/lab/raft?seed=5&at=20");
-    page.choose_menu_item("Experiments", "Compare The same…");
-    page.wait_for_control("Compare with as-printed");
+    page.choose_menu_item("What if…", "Faulty implementations");
+    page.wait_for_control("Replay my actions: as printed");
     page.eval(
         "void (window.fetch = (fetch => (url, ...rest) => String(url).endsWith('/compare.wasm')
             ? new Promise(resolve => { window.release = resolve; }).then(() => fetch(url, ...rest))
             : fetch(url, ...rest))(window.fetch.bind(window)))",
     );
 
-    page.click("Compare with as-printed");
+    page.click("Replay my actions: as printed");
     page.wait_until("the download to begin", "window.release");
     page.wait_for_next_frame();
     assert_eq!(page.eval("!!document.querySelector('dialog[open]')"), true);
@@ -123,9 +123,10 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     let page = Page::open("#/lab/raft?seed=5&at=20");
     page.kill(5);
     page.step_to_next_change();
-    page.choose_menu_item("Experiments", "Compare The same…");
-    page.click("Compare with as-printed");
+    page.choose_menu_item("What if…", "Faulty implementations");
+    page.click("Replay my actions: as printed");
     wait_until_ready(&page);
+    page.click("Look inside");
     page.wait_for_control("First difference…");
     page.wait_for_control("as-printed, n1,…");
 
@@ -137,7 +138,7 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
 
     let script = page.text_of("[aria-label=Script]");
     assert_eq!(script.matches("crash n2").count(), 2, "in each run: {script}");
-    page.click("Back to the lab");
+    page.click("Back to one run");
     page.wait_for_text("has what you did in the comparison");
     assert_eq!(page.timeline_actions(), ["crash n5", "crash n2"]);
     page.click("Undo");
@@ -169,11 +170,11 @@ fn truncated_script_shows_the_number_of_hidden_lines() {
 #[test]
 fn the_compare_dialog_opens_a_counterexample() {
     let page = Page::open("#/lab/bully?seed=1");
-    page.choose_menu_item("Experiments", "Compare The same…");
+    page.choose_menu_item("What if…", "Faulty implementations");
     page.wait_until("the stories", "document.querySelector('.compare-witness')");
     page.eval(
-        "[...document.querySelectorAll('.compare-witness')]
-            .find(story => story.textContent.trim().startsWith('adopts-lower')).click()",
+        "[...document.querySelectorAll('.compare-variant')]
+            .find(it => it.textContent.startsWith('Adopts lower')).querySelector('.compare-witness').click()",
     );
     page.wait_until("the runs", "document.querySelector('.compare .play')?.disabled === false");
     page.wait_for_control("corrected, n3,…");
@@ -216,6 +217,7 @@ fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     page.press_key("Control+z");
     wait_for_link_in_both_runs(&page, "link n1 to n2, open");
 
+    page.click("Look inside");
     page.tab_to("First difference…");
     let there = page.focused_control().unwrap().name;
     page.press_key("Enter");
@@ -333,11 +335,13 @@ fn pointer_actions_in_dialogs_and_the_diagram_apply_to_all_runs() {
 }
 
 #[test]
-fn each_run_shows_its_outcome_and_the_menu_opens_another_scenario() {
+fn each_run_shows_its_headline_and_the_menu_opens_another_scenario() {
     let page = Page::open("#/compare/bully-raft?story=minority-cut&at=4900");
     wait_until_ready(&page);
-    page.wait_for_text("two leaders, service fails");
-    page.wait_for_text("one leader");
+    let headlines =
+        page.eval("[...document.querySelectorAll('.compare-headline')].map(it => it.textContent)");
+    assert_eq!(headlines[0], "Split brain: n2 and n5 believe that they lead.");
+    assert_eq!(headlines[1], "n5 can lead, because 3 of 5 servers are a majority.");
     page.click("Side by side…");
     page.eval("document.querySelector('.menu [href$=flapping-top-node]').click()");
     page.wait_for_text("Raft keeps the leader it has");
@@ -362,11 +366,16 @@ fn compare_dialog_accepts_a_different_seed_and_parameters() {
     let page = Page::open("#/lab/raft?seed=5");
     page.click("n1…");
     page.press_key("v");
-    page.set_value("Parameter", "heartbeat_ms");
-    page.set_value("New value", "100");
-    page.click("Advanced");
-    page.set_value("More parameters…", "clients=1 seed=9");
-    page.click("Compare settings");
+    page.wait_for_text("Change a setting or the seed first.");
+    for (name, value) in [("Heartbeat interval", "100"), ("Clients", "1"), ("Seed", "9")] {
+        page.eval(&format!(
+            "(it => (it.value = '{value}', it.dispatchEvent(new Event('change', {{ bubbles: true }}))))
+             ([...document.querySelectorAll('dialog .setting')].find(it => it.firstElementChild.textContent === '{name}')
+                .querySelector('input[type=text]'))"
+        ));
+        page.wait_for_next_frame();
+    }
+    page.click("Show both runs");
     wait_until_ready(&page);
     page.wait_for_control("Clients 1, Heartbeat interval 100 ms, seed 9, n1,…");
     page.wait_for_control("Clients 2, Heartbeat interval 50 ms, seed 5, n1,…");
@@ -402,6 +411,7 @@ fn each_run_shows_request_rates_while_playing_but_not_when_paused() {
         "#/compare/breaker?script=lab%20breaker%20seed%3D1%20rate%3D1000%20threads%3D100&b=breaker%3Doff",
     );
     wait_until_ready(&page);
+    page.click("Look inside");
     page.click("Nodes");
     page.set_speed("9");
     page.click("Play");
@@ -437,14 +447,12 @@ fn an_invalid_comparison_shows_an_error() {
 
 /// Checks that both pictures are wholly on the first screen at each size, with text of at least 12 pixels.
 fn assert_both_pictures_fit(page: &Page) {
-    for (width, height, layout) in
-        [(1440, 900, ""), (1024, 768, ""), (390, 844, "[data-layout=phone]")]
-    {
+    for (width, height, room) in [(1440, 900, "full"), (1280, 720, "short")] {
         page.set_viewport_size(width, height);
         page.wait_until(
             &format!("two uncovered pictures and the Play button at {width} px"),
             &format!(
-                "[...document.querySelectorAll('.compare{layout} :is(.parts-sheet, .play)')].filter(it => {{ \
+                "[...document.querySelectorAll('.compare[data-room={room}] :is(.parts-sheet, .play)')].filter(it => {{ \
                  const box = it.getBoundingClientRect(), margin = document.querySelector('.compare-lines') ? 12 : 2; \
                  return [box.top + margin, box.bottom - margin] \
                  .every(y => it.contains(document.elementFromPoint(box.x + box.width / 2, y))) }}).length === 3"
@@ -513,4 +521,82 @@ fn the_link_of_a_comparison_opens_its_moment() {
     page.goto_url(link.as_str().expect("the link is a string"));
     wait_until_ready(&page);
     assert_eq!(shown(&page), moment);
+}
+
+/// Hangs the breaker's service for three seconds, and asks what happens without the breaker.
+fn ask_about_a_hang(page: &Page, press: fn(&Page, &str)) {
+    press(page, "Explore");
+    press(page, "Make the service hang");
+    page.set_speed("11");
+    press(page, "Play");
+    page.wait_until("the hang", "parseFloat(document.querySelector('.clock').textContent) > 4");
+    press(page, "Pause");
+    press(page, "What if…");
+    press(page, "Without a breaker");
+    wait_until_ready(page);
+}
+
+#[test]
+fn one_question_shows_the_run_without_its_mechanism_and_survives_a_reload() {
+    let page = Page::open("#/lab/breaker");
+    page.set_viewport_size(1440, 900);
+    ask_about_a_hang(&page, Page::click);
+    let shown = (clock_text(&page), page.text_of(".compare-result"));
+    assert!(
+        shown.1.contains(" with a breaker and ") && shown.1.ends_with(" without a breaker."),
+        "{shown:?}"
+    );
+    page.wait_for_text("No breaker");
+
+    page.wait_until("the link", "location.hash.includes('question=no-breaker')");
+    page.reload();
+    wait_until_ready(&page);
+    assert_eq!((clock_text(&page), page.text_of(".compare-result")), shown);
+
+    page.click("Back to one run");
+    page.wait_for_control("Resume the service");
+    page.wait_for_control("What if…");
+    assert_eq!(page.text_of(".clock"), shown.0);
+}
+
+#[test]
+fn a_phone_keeps_the_numbers_and_the_lanes_in_view_and_switches_the_picture() {
+    let page = Page::blank();
+    page.set_viewport_size(390, 664);
+    page.goto("#/lab/breaker");
+    ask_about_a_hang(&page, Page::touch_tap);
+    assert!(!page.text().contains("No breaker"));
+    page.touch_tap("Without a breaker Requests not served…");
+    page.wait_for_text("No breaker");
+
+    for scroll in [0, 1_000] {
+        page.eval(&format!("scrollTo(0, {scroll})"));
+        page.wait_until(
+            "four numbers, two lamps and the way back, none of them covered",
+            "[...document.querySelectorAll('.score b, .run-lamps [data-lane=failure] .sign, .to-story')].filter(it => {
+               const { x, y, width, height } = it.getBoundingClientRect();
+               return it.contains(document.elementFromPoint(x + width / 2, y + height / 2)) }).length === 7",
+        );
+    }
+}
+
+#[test]
+fn bully_downloads_raft_for_its_question() {
+    let page = Page::open("#/lab/bully");
+    page.click("Explore");
+    page.click("Kill n5…");
+    page.choose_menu_item("What if…", "With Raft");
+    wait_until_ready(&page);
+    wait_for_crash(&page, "With Bully", 5);
+    wait_for_crash(&page, "With Raft", 4);
+}
+
+#[test]
+fn the_link_follows_a_second_question_whose_runs_have_as_many_events() {
+    let page = Page::open("#/lab/detectors");
+    page.click("Explore");
+    for (question, id) in [("With a shorter timeout", "shorter-timeout"), ("With phi", "phi")] {
+        page.choose_menu_item("What if…", question);
+        page.wait_until("the link", &format!("location.hash.includes('question={id}')"));
+    }
 }

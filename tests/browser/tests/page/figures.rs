@@ -35,7 +35,7 @@ fn a_figure_follows_the_prose_and_the_colours_of_its_page() {
     ));
     assert_eq!(
         page.eval(
-            "lab.offsetHeight <= 280 && !document.querySelector('pre > span').checkVisibility()"
+            "lab.offsetHeight <= 315 && !document.querySelector('pre > span').checkVisibility()"
         ),
         true
     );
@@ -47,6 +47,29 @@ fn a_figure_follows_the_prose_and_the_colours_of_its_page() {
     wait_in_frame(&page, "!!document.querySelector('[data-changed=true] .spotlight')");
     page.eval("document.body.style.background = 'oklch(20% 0 0)'");
     wait_in_frame(&page, "getComputedStyle(document.documentElement).colorScheme === 'dark'");
+}
+
+#[test]
+fn a_figure_is_scrubbed_by_keyboard_and_opens_its_moment_in_the_lab() {
+    let text = format!("# figure: ui=figure play=0\n{OUTAGE}");
+    let page = Page::open(&format!(
+        "#/embed/block?text={}",
+        text.replace('%', "%25").replace('#', "%23").replace('\n', "%0A")
+    ));
+    page.tab_to("Position in the run");
+    page.press_key("PageUp");
+    page.wait_until(
+        "the caption",
+        "document.querySelector('.figure-say').textContent === 'The service fails.'",
+    );
+    page.press_key("ArrowRight");
+    page.wait_until("the next stop", "document.activeElement.ariaValueText.startsWith('1.200 s')");
+
+    page.tab_to("Open in the lab");
+    page.wait_until("the link", "document.activeElement.hash.includes('@1200')");
+    page.goto_url(page.eval("document.activeElement.href").as_str().unwrap());
+    page.wait_for_control("What if…");
+    assert_eq!(page.text_of(".clock"), "1.200 s");
 }
 
 #[test]

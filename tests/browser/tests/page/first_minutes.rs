@@ -247,7 +247,7 @@ impl Student {
         self.kill(other);
         self.wait_for_text("The earlier run is saved");
         self.press_menu_item("Experiments", "Show my runs side by side");
-        self.wait_for_text("First difference");
+        self.wait_for_text("in “Second run”");
         self.page.wait_for_control(&format!("First run, n{leader},…"));
     }
 

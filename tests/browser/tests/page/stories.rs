@@ -55,7 +55,7 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
     }
     page.wait_until("the link", "document.activeElement.textContent.startsWith('Take the lesson')");
     assert!(page.has_control("Play") && page.has_control("Failure: The failure ended…"));
-    page.click("Explore");
+    page.click("Break it yourself");
     page.goto("#/lab/raft");
     page.click("Back to the story");
     page.click("Write x = 6");

@@ -98,7 +98,7 @@ fn a_phone_shows_the_form_of_a_tapped_part_and_a_way_back_from_the_comparison() 
     page.wait_for_control("Compare with my previous design");
     page.eval("document.querySelector('.design-foot').scrollIntoView({ block: 'center' })");
     page.click("Compare with my previous design");
-    page.click("Back to my design");
+    page.click("Back to one run");
     page.wait_for_control("tab:Charts");
 }
 

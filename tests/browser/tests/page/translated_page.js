@@ -4,7 +4,7 @@
   const QUOTES_PROTOCOL = ".message-spot, .caption[role=status], :is(.slant, .point) > title";
   // A dialog is rendered first, and opened in a later step.
   const UNSETTLED = "#loading, .later[role=status], [aria-busy=true], dialog:not([open])";
-  const DIALOGS_IN_MENUS = 8;
+  const DIALOGS_IN_MENUS = 9;
   const texts = new Map();
   const all = (selector) => [...document.querySelectorAll(selector)];
   const find = (selector) => all(selector).find((it) => it.checkVisibility() && !it.disabled);
@@ -77,7 +77,7 @@
     let dialogs = 0;
     for (let index = 0; ; index++) {
       await setMenu(button, true);
-      const items = button.parentElement.querySelectorAll("button.item:not(.languages *)");
+      const items = button.parentElement.querySelectorAll("button.item:not(.languages *, .questions *)");
       if (index >= items.length) break;
       if (!items[index].checkVisibility()) continue;
       items[index].click();
@@ -97,7 +97,7 @@
     await look(".stage text");
     let dialogs = 0;
     for (const button of all(".menu-anchor > button").filter((it) => it.checkVisibility())) {
-      if (button.matches(".bar :not(.picker) > *")) {
+      if (button.matches(".bar :not(.picker) > *, .what-if > *")) {
         dialogs += await exploreMenu(button);
       } else {
         await setMenu(button, true);

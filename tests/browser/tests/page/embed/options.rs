@@ -54,7 +54,8 @@ fn locked_frame_rejects_all_edits_to_the_run() {
     // A comparison can be opened, but its runs cannot be changed either.
     page.eval("document.querySelector('[data-node]').focus()");
     page.press_key("v");
-    page.click("Compare with as-printed");
+    page.set_value("Seed", "2");
+    page.click("Show both runs");
     page.wait_until("the runs", "document.querySelector('.compare .play:enabled')");
     page.eval("document.querySelector('[data-node]').focus()");
     page.press_key("k");

@@ -337,7 +337,6 @@ fn comparison_opened_from_a_lab_handles_host_requests_and_pauses_offscreen() {
     open_host_page(&page, &format!("{lab}<p style=\"height: 5000px\">below</p>"));
     perform_handshake(&page);
 
-    let before = page.eval_in_frame("document.querySelector('.clock').textContent");
     let click = |name: &str| {
         let named = format!("(button.ariaLabel ?? button.textContent.trim()).startsWith('{name}')");
         wait_in_frame(
@@ -352,9 +351,8 @@ fn comparison_opened_from_a_lab_handles_host_requests_and_pauses_offscreen() {
         let play = "document.querySelector('.compare .play:enabled')";
         wait_in_frame(&page, &format!("{play}?.textContent.includes('{word}') === true"));
     };
-    click("Experiments");
-    click("Compare");
-    click("Compare with as-printed");
+    click("What if…");
+    click("With three servers");
     shows("Play");
     send_request(&page, "play", json!({ "type": "play" }));
     shows("Pause");
@@ -363,9 +361,11 @@ fn comparison_opened_from_a_lab_handles_host_requests_and_pauses_offscreen() {
     page.eval("scrollTo(0, 0)");
     send_request(&page, "seek", json!({ "type": "seek", "t": 100 }));
     wait_in_frame(&page, "document.querySelector('.compare .clock').textContent === '0.100 s'");
-    click("Back to the lab");
-    let clock = "document.querySelector('.lab:not(.compare) .clock')?.textContent";
-    wait_in_frame(&page, &format!("{clock} === {before}"));
+    click("Back to one run");
+    wait_in_frame(
+        &page,
+        "document.querySelector('.lab:not(.compare) .clock')?.textContent === '0.100 s'",
+    );
 }
 
 #[test]

@@ -1,0 +1,90 @@
+//! The menu *What if…*: the lab's questions, its best scenarios, and the dialogs for any other comparison.
+
+use yew::prelude::{Callback, Html, classes, html};
+
+use faultline_kit::Lab;
+use faultline_play::Session;
+use faultline_play::analysis::compare::Question;
+use faultline_play::analysis::compare::pairs::available_pairs;
+use faultline_sim::language::translate;
+use faultline_sim::tr;
+
+use crate::route::{compare_hash, find_listing, scenario_hash};
+use crate::state::{ComparisonMsg, Dialog, Msg, PanelMsg};
+use crate::widgets::menu::MenuItem;
+use crate::widgets::{Icon, Menu};
+
+/// Number of the lab's first scenarios that the menu lists.
+const SCENARIOS_SHOWN: usize = 4;
+
+/// The contents of the menu.
+#[derive(Clone, PartialEq)]
+pub struct WhatIf {
+    lab: &'static Lab,
+    /// Each question that applies to the run, with its title.
+    questions: Vec<(String, Question)>,
+    /// The id of the question that the page is answering.
+    current: Option<&'static str>,
+}
+
+impl WhatIf {
+    pub fn new(session: &Session, current: Option<&Question>) -> WhatIf {
+        let mut questions: Vec<(String, Question)> = Vec::new();
+        for question in Question::all(session).into_iter().filter(|it| it.applies_to(session)) {
+            let title = question.title(session);
+            if questions.iter().all(|(other, _)| *other != title) {
+                questions.push((title, question));
+            }
+        }
+        WhatIf { lab: session.lab(), questions, current: current.map(|it| it.id) }
+    }
+
+    pub fn render(&self, dispatch: &Callback<Msg>) -> Html {
+        let question = |(title, question): &(String, Question)| {
+            let item = MenuItem::new(Icon::Columns, title.clone());
+            let item = item.with_current(self.current == Some(question.id));
+            let question = question.clone();
+            item.into_button(
+                dispatch.reform(move |_| Msg::Comparison(ComparisonMsg::Ask(question.clone()))),
+            )
+        };
+        let dialog = |icon, text: &'static str, dialog| {
+            let open = dispatch.reform(move |_| Msg::Panel(PanelMsg::SetDialog(Some(dialog))));
+            MenuItem::new(icon, text).into_button(open)
+        };
+
+        let lab = self.lab;
+        html! {
+            <Menu class="what-if up" button={classes!("button")} label={html! { { tr!("What if…") } }}>
+                <p class="eyebrow">{ tr!("Your actions, side by side") }</p>
+                <div class="questions">{ for self.questions.iter().map(question) }</div>
+                <p class="eyebrow">{ tr!("Scenarios") }</p>
+                for scenario in lab.scenarios.iter().take(SCENARIOS_SHOWN) {
+                    { MenuItem::new(Icon::Play, translate(scenario.title)).into_link(&scenario_hash(lab, scenario)) }
+                }
+                { self.render_pairs() }
+                <hr />
+                { dialog(Icon::Sliders, tr!("Change any setting"), Dialog::ChangeSettings) }
+                if lab.variants.len() > 1 {
+                    { dialog(Icon::Code, tr!("Faulty implementations"), Dialog::Variants) }
+                }
+            </Menu>
+        }
+    }
+
+    /// Links to the prepared comparisons with another lab, unless a question leads there.
+    fn render_pairs(&self) -> Html {
+        let mut sides = self.questions.iter().flat_map(|(_, question)| &question.sides);
+        let has_question = sides.any(|it| it.lab != self.lab.id);
+        let pairs = available_pairs().filter(|it| it.labs.contains(&self.lab.id) && !has_question);
+
+        html! {
+            for pair in pairs {
+                {{
+                    let titles = pair.labs.map(|id| find_listing(id).map_or(id, |it| translate(it.title)));
+                    MenuItem::new(Icon::Columns, titles.join(" | ")).into_link(&compare_hash(pair.id, &[]))
+                }}
+            }
+        }
+    }
+}
