@@ -206,8 +206,13 @@ fn a_stored_answer_counts_only_for_the_question_that_it_answered() {
         let mut entry = store.read(store.desk(), key.clone());
         assert!(store.write(&mut entry, &saved));
 
-        // Of the four questions, only the one in "Two sides" is still asked.
         let (_, restored) = store.read_work(store.desk(), key.clone(), &task);
+        if released.contains("released 0.6.0") {
+            assert_eq!((restored.work, restored.change), (work, None), "only a sentence differs");
+            continue;
+        }
+
+        // Of the four questions, only the one in "Two sides" is still asked.
         assert_eq!(Vec::from_iter(restored.work), [(1, CardWork::Answered(2))]);
         assert_eq!(restored.change, Some(Change::Task));
     }
