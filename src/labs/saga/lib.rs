@@ -11,8 +11,8 @@
 //! # How it works
 //!
 //! ```text
-//!   do:    record it ──▶ take $30 from Anna ──▶ give $30 to Ben ──▶ notify both
-//!   undo:  cancel it ◀── refund Anna        ◀── take it back    ◀── report the failure
+//!   do:    record it ──▶ take $30 from Anna ──▶ give $30 to Ben ──▶ check for fraud
+//!   undo:  cancel it ◀── refund Anna        ◀── take it back    ◀── close the check
 //! ```
 //!
 //! * The transfer service `o1` requests one step after another. It saves each step before requesting it.
@@ -129,7 +129,7 @@ pub static LAB: Lab = Lab {
         ("node=s1", "Record service | the record service"),
         ("node=s2", "Anna's bank"),
         ("node=s3", "Ben's bank"),
-        ("node=s4", "Notify service | the notify service"),
+        ("node=s4", "Fraud service | the fraud service"),
         ("metric=transfers carried out", "transfers committed"),
         ("metric=transfers taken back", "transfers undone"),
         ("refuse", "{0} set to refuse"),

@@ -32,6 +32,7 @@ enum Event {
     Reply(NodeId, NodeId, Look),
     LateAnswer(NodeId, NodeId),
     LostReply(NodeId, NodeId),
+    Expiry(NodeId, NodeId),
 }
 
 /// The traffic of the last second between a caller and a callee.
@@ -49,6 +50,8 @@ pub struct Passage {
     pub rejections: u64,
     /// Number of other replies.
     pub errors: u64,
+    /// Number of those that report a call whose deadline had passed.
+    pub expired: u64,
     /// Number of replies that the network has lost, or that were sent to a crashed caller.
     pub lost_replies: u64,
     /// Whether the caller is still sending calls.
@@ -98,6 +101,9 @@ impl Traffic {
             };
 
             self.record(event, flight.sent_at, world.now());
+            if matches!(message, Msg::Reply(it) if it.outcome == Outcome::Expired) {
+                self.record(Event::Expiry(from, flight.to), flight.sent_at, world.now());
+            }
             if let Event::Reply(from, to, look) = event {
                 self.record_reply((from, to), look, flight.sent_at, world.now());
             }
@@ -143,6 +149,7 @@ impl Traffic {
             late_answers: measure(Event::LateAnswer(callee, caller)).0,
             rejections,
             errors,
+            expired: measure(Event::Expiry(callee, caller)).0,
             lost_replies,
             is_calling: (first_tries.1 || retries.1)
                 && world.condition(caller) == Some(Condition::Up)

@@ -88,10 +88,12 @@ impl Users {
         )
     }
 
-    /// Fills an area with people, whose signs show the shares of the outcomes.
-    pub fn draw_people(&self, sheet: &mut Sheet, area: Rect, count: u64) {
+    /// Fills an area with people, whose signs show the shares of the outcomes. They do not outnumber the requests.
+    pub fn draw_people(&self, sheet: &mut Sheet, area: Rect, places: u64) {
+        let total = self.served + self.failed + self.waiting;
+        let count = if total == 0 { places } else { places.min(total) };
         let paint = if self.condition == Condition::Up { Paint::Ink } else { Paint::Line };
-        for (place, index) in squares(area, count as usize, 82.0, 1.1).into_iter().zip(0..) {
+        for (place, index) in squares(area, places as usize, 82.0, 1.1).into_iter().zip(0..count) {
             sheet.person(place.centre(), place.height() * 0.84, paint, self.sign(index, count));
         }
     }

@@ -198,10 +198,13 @@ impl StoryProgress {
         self.stops[..=self.reached].get(self.stops_of(part).last()?)?.figure.as_ref()
     }
 
-    /// Returns whether the story has moved on to a later run than those whose figures it compares.
+    /// Returns whether the story has moved on from the last part whose figure it compares.
     pub fn is_past_figures(&self) -> bool {
-        let compared = self.story.parts.iter().rfind(|it| it.result.is_some());
-        self.part().map(|it| it.script) > compared.map(|it| it.script)
+        self.story
+            .parts
+            .iter()
+            .skip(self.stop().part.saturating_sub(1))
+            .all(|it| it.result.is_none())
     }
 
     /// Returns the sentence of the current stop, at which the session must be. The opening has none.

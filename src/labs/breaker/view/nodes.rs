@@ -14,7 +14,7 @@ impl Facts {
     pub(super) fn draw_users(&self, sheet: &mut Sheet, area: Rect) {
         sheet.node(CLIENT, area, |sheet| {
             let body = self.users.draw_card(sheet, area);
-            self.users.draw_people(sheet, body, sheet.pick(8, 6, 3));
+            self.users.draw_people(sheet, body, sheet.pick(10, 6, 3));
         });
     }
 

@@ -5,6 +5,7 @@ use faultline_picture::heartbeats::{BASELINE, NodeState, draw_numbered_node};
 use faultline_picture::{Paint, Point, Rect, Sheet, Sign, Tone, fill, palette, stroke, xy};
 use faultline_sim::language::translate;
 use faultline_sim::stage::{ClickAction, Key};
+use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
@@ -51,6 +52,30 @@ pub fn draw_nodes(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Are
     }
     if let Some(area) = areas.caption {
         draw_caption(sheet, facts, shown, area);
+    }
+}
+
+/// Counts the heartbeats of a node that take longer than any ordinary gap.
+pub fn draw_stuck_heartbeats(sheet: &mut Sheet, facts: &Facts, shown: &Watched, areas: &Areas) {
+    let scene = sheet.scene();
+    let travelling = scene.messages.iter().filter(|it| it.fate == DeliveryOutcome::Travelling);
+    let count = travelling
+        .map(|it| &it.message)
+        .filter(|it| it.from == shown.trace.node && it.kind == "HEARTBEAT")
+        .filter(|it| {
+            it.arrives_at > scene.time && it.arrives_at.since(it.sent_at) > facts.ordinary_gap
+        })
+        .count();
+
+    // The label needs the room above a flat line.
+    let is_silent = shown.state == NodeState::Works
+        && scene.time.since(shown.trace.current.start) > facts.ordinary_gap;
+    if count > 0 && is_silent && areas.has_high_rows() {
+        let at = xy(areas.current.centre().x, areas.trace.at(0.0, BASELINE / 2.0).y);
+        let text = trn!(count, "{count} heartbeat stuck", "{count} heartbeats stuck");
+        sheet.keyed(Key("stuck", 0), |sheet| {
+            sheet.pill(at, &text, Tone::Special);
+        });
     }
 }
 

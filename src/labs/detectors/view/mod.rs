@@ -206,6 +206,7 @@ impl Subject for Facts {
         sheet.part(&["detectors"], areas.rows, |sheet| frame::draw_detectors(sheet, self, areas));
         sheet.part(&["bars"], areas.bars(), |_| {});
         frame::draw_nodes(sheet, self, shown, areas);
+        frame::draw_stuck_heartbeats(sheet, self, shown, areas);
 
         // That a crashed node is unusable is obvious, but the harm of a suspicion is not.
         let crashed = self.nodes.iter().filter(|it| it.state == NodeState::Crashed).count();

@@ -80,8 +80,28 @@ pub fn draw(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     labelled.sort_by_key(|(report, ..)| !report.is_lie);
     let mut taken = seats;
     for (report, order, path) in labelled {
-        draw_label(sheet, report, order, path, &mut taken);
+        let Some(label) = draw_label(sheet, report, order, path, &mut taken) else { continue };
+
+        // A lying commander may have signed both orders, so a lie is then not known to be a forgery.
+        let is_signed = !report.is_lie || report.ends.0 == COMMANDER;
+        if facts.heard.needs_signatures && (is_signed || facts.generals[0].1 != State::Traitor) {
+            draw_seal(sheet, label, is_signed);
+        }
     }
+}
+
+/// Draws the commander's seal on the corner of an order, or the empty place where it belongs.
+pub fn draw_seal(sheet: &mut Sheet, order: Rect, is_signed: bool) {
+    let radius = sheet.pick(15.0, 8.0, 8.0);
+    let centre = order.at(1.0, 0.0).moved(0.0, -radius * 0.1);
+    sheet.keyed(Key("seal", 0), |sheet| {
+        if is_signed {
+            sheet.circle(centre, radius, fill(Paint::Seen).edge(Paint::Surface, 1.5));
+            sheet.glyph(centre, radius * 1.2, Glyph::Emblem(Emblem::Crown), Paint::OnBlue);
+        } else {
+            sheet.circle(centre, radius, fill(Paint::Surface).edge(Paint::Bad, 1.5).dashed());
+        }
+    });
 }
 
 fn tone(report: &Report, order: Order) -> Tone {
@@ -162,7 +182,7 @@ fn draw_label(
     order: Order,
     [start, end]: [Point; 2],
     taken: &mut Vec<Rect>,
-) {
+) -> Option<Rect> {
     let (from, to) = report.ends;
     let word = translate(order.as_str());
     // Translators: {word} is the order, "attack" or "retreat".
@@ -185,7 +205,7 @@ fn draw_label(
         Some((places.into_iter().find(is_free)?, text))
     });
 
-    let Some((area, text)) = place else { return };
+    let (area, text) = place?;
     taken.push(area);
     let key = Key("order", u64::from(from.number()) << 8 | u64::from(to.number()));
     sheet.keyed(key, |sheet| {
@@ -198,4 +218,5 @@ fn draw_label(
         order = translate(order.opposite().as_str())
     ));
     sheet.control(key, area, ClickAction::Do(lie_input(from, to, order.opposite())), &label);
+    Some(area)
 }

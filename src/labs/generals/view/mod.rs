@@ -73,6 +73,8 @@ pub struct Heard {
     pub needs_signatures: bool,
     /// The speakers whose order has arrived, but has lost its arrow to a later outage.
     earlier: Vec<NodeId>,
+    /// The orders that have arrived, but that the other generals' reports have outvoted.
+    corrected: Vec<(NodeId, Order)>,
     pub is_deciding: bool,
     pub forger: Option<NodeId>,
     /// The votes for an attack and for a retreat, unless signatures decide.
@@ -343,7 +345,21 @@ fn heard(
     let counted = orders.iter().filter(|it| it.1.is_some_and(|order| has_arrived(it.0, order)));
     let earlier = counted.map(|it| it.0).filter(|id| had_outage(*id)).collect();
     let needs_signatures = battle.is_some_and(|it| it.settings.uses_signatures);
-    Heard { general, orders, earlier, is_deciding, needs_signatures, forger, tally, rule }
+    let received =
+        orders.iter().filter_map(|it| Some((it.0, received_order(world, it.0, general)?)));
+    let corrected =
+        received.filter(|(id, order)| orders.contains(&(*id, Some(order.opposite())))).collect();
+    Heard {
+        general,
+        orders,
+        earlier,
+        corrected,
+        is_deciding,
+        needs_signatures,
+        forger,
+        tally,
+        rule,
+    }
 }
 
 /// Returns whether a lieutenant is in a battle that it has not decided yet.

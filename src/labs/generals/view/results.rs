@@ -2,8 +2,8 @@
 
 use faultline_kit::words::format_list;
 use faultline_picture::{
-    Brush, Emblem, Glyph, Paint, Rect, STANDING_PERSON, Sheet, Sign, Tone, bold, fill, palette,
-    stroke, xywh,
+    Brush, Emblem, Glyph, Key, Paint, Rect, STANDING_PERSON, Sheet, Sign, Tone, bold, fill,
+    palette, stroke, xywh,
 };
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
@@ -94,9 +94,10 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
     let list = Rect { top: area.top + line, bottom: area.bottom - footer, ..area.inset(margin) };
     for (index, (speaker, order)) in heard.orders.iter().enumerate() {
         let row = list.cell(index, (1, heard.orders.len()), 0.0);
+        let share = if heard.corrected.is_empty() { 0.52 } else { 0.33 };
         let ballot = Rect::from_centre_size(
-            row.at(0.74, 0.5),
-            row.width() * 0.52,
+            row.at(1.0 - share / 2.0, 0.5),
+            row.width() * share,
             (row.height() * 0.92).min(line * 1.2),
         );
 
@@ -126,6 +127,17 @@ pub fn draw_heard(sheet: &mut Sheet, area: Rect, facts: &Facts) {
             if order.is_some() { fill(colours.solid) } else { Brush::RESERVED },
         );
         sheet.text_in(ballot, word, bold(sheet.pick(20.0, 13.0, 13.0), colours.on_solid));
+        if heard.needs_signatures && order.is_some() {
+            super::camp::draw_seal(sheet, ballot, true);
+        }
+
+        if let Some((_, said)) = heard.corrected.iter().find(|it| it.0 == *speaker) {
+            let place = ballot.moved(-ballot.width(), 0.0);
+            sheet.keyed(Key("corrected", speaker.number().into()), |sheet| {
+                sheet.text_in(place, translate(said.as_str()), sheet.note_style(Tone::Bad));
+                sheet.path(&[place.at(0.1, 0.54), place.at(0.9, 0.54)], stroke(Paint::Bad, 1.2));
+            });
+        }
     }
 
     let is_misled = facts.misled.contains(&heard.general) && !heard.is_deciding;

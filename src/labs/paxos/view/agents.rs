@@ -1,7 +1,7 @@
 //! An agent, with the name that it wants and the name that it proposes.
 
 use faultline_picture::{Brush, Paint, Rect, Sheet, Tone, regular, stroke, xywh};
-use faultline_sim::{Condition, tr, trn};
+use faultline_sim::{Condition, tr};
 
 use super::{Sale, cell};
 use crate::LAB;
@@ -21,8 +21,12 @@ pub fn status(sale: &Sale, client: Name) -> String {
     match agent.phase {
         Phase::Idle => tr!("No round yet").into(),
         Phase::Preparing { promises, .. } => {
-            let count = sale.promise_quorum.saturating_sub(promises.count());
-            trn!(count, "Awaits {count} promise", "Awaits {count} promises")
+            // Translators: the number of promises that have reached the agent, and the number that it needs.
+            tr!(
+                "Received {count} of {quorum}",
+                count = promises.count(),
+                quorum = sale.promise_quorum
+            )
         }
         Phase::Prepared { name, .. } | Phase::Proposing { name, .. } => {
             if name == client { tr!("Proposes:") } else { tr!("Must propose:") }.into()

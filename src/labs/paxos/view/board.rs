@@ -34,7 +34,7 @@ impl<'a> Board<'a> {
         Board { sale, areas, rounds, report }
     }
 
-    fn row(&self, acceptor: NodeId) -> Rect {
+    pub fn row(&self, acceptor: NodeId) -> Rect {
         self.areas.board.cell(
             usize::from(acceptor.number()) - 1,
             (1, self.sale.acceptors.len()),

@@ -6,6 +6,7 @@ mod board;
 mod cell;
 pub mod headlines;
 mod seat;
+mod split;
 
 pub use actions::suggested_actions;
 
@@ -143,6 +144,7 @@ impl Subject for Sale {
         for name in Name::BOTH {
             agents::draw(sheet, self, name, areas.agents[name as usize]);
         }
+        split::draw(sheet, &board, areas);
         board.draw_report(sheet);
         sheet.part(&["seat"], areas.seat, |sheet| seat::draw(sheet, self, areas.seat));
     }

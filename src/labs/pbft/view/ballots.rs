@@ -2,7 +2,7 @@
 
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
-    Brush, ClickAction, Emblem, Glyph, Key, Paint, Rect, Sheet, Tone, fill, palette,
+    Brush, ClickAction, Emblem, Glyph, Key, Paint, Rect, Sheet, Sign, Tone, fill, palette,
 };
 use faultline_sim::language::translate;
 use faultline_sim::{Input, tr, trn};
@@ -175,7 +175,12 @@ fn draw_ballot(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts, round: usi
             () if has_quorum => Tone::Special,
             () => Tone::Quiet,
         };
-        sheet.keyed(key, |sheet| draw_tile(sheet, tile, vote.digest, tone, facts));
+        sheet.keyed(key, |sheet| {
+            draw_tile(sheet, tile, vote.digest, tone, facts);
+            if vote.is_from_liar && vote.digest.is_some_and(|it| it != Digest::Forged) {
+                sheet.sign(tile.at(0.5, 0.0), sheet.pick(24.0, 12.0, 12.0), Sign::Liar);
+            }
+        });
 
         let is_control = round == 0 && *voter != receiver && tile.width() >= CONTROL_WIDTH_MIN;
         if let Some(next) = vote.lie.filter(|_| is_control).map(Lie::next_keyword) {

@@ -23,6 +23,10 @@ const PHASES: [&str; 4] = [msg!("Propose"), msg!("Prepare"), msg!("Commit"), msg
 pub struct Facts {
     pub replicas: Vec<ReplicaFacts>,
     pub clients: Vec<(NodeId, ClientState)>,
+    /// The results that each client has received for its latest request.
+    pub replies: Vec<Vec<u64>>,
+    /// The number of equal replies that a client waits for.
+    pub replies_needed: usize,
     /// The index of the current phase in [`PHASES`].
     pub phase: usize,
     pub quorum: usize,
@@ -75,9 +79,9 @@ pub enum Role {
 pub struct Vote {
     pub voter: NodeId,
     pub digest: Option<Digest>,
-    /// Whether it is forged, or differs from the most frequent vote.
+    /// Whether it is forged, or is a liar's and differs from the most frequent vote.
     pub is_odd: bool,
-
+    pub is_from_liar: bool,
     /// What the voter tells this receiver from now on, unless the voter is down.
     pub lie: Option<Lie>,
 }
@@ -271,6 +275,8 @@ impl<'a> StageBuilder<'a> {
                 .iter()
                 .map(|id| (*id, self.client_state(*id)))
                 .collect(),
+            replies: clients().map(|(id, _)| self.replies(*id)).collect(),
+            replies_needed: self.world.config().max_faulty() + 1,
             phase: phase_index,
             can_decide: can_propose
                 && has_connected_quorum(self.world, |it| !it.lies.forges_all_votes()),
@@ -325,8 +331,10 @@ impl<'a> StageBuilder<'a> {
             Vote {
                 voter,
                 digest,
-                is_odd: digest.is_some_and(|it| equal(it).count() < equal_votes.max(1)),
-
+                is_odd: digest.is_some_and(|it| {
+                    it == Digest::Forged || self.is_liar(voter) && equal(it).count() < equal_votes
+                }),
+                is_from_liar: self.is_liar(voter),
                 lie: self.replica(voter).map(|it| it.lies.for_receiver(id)),
             }
         };
@@ -349,6 +357,11 @@ impl<'a> StageBuilder<'a> {
             proposal: self.slot(id).and_then(|it| Some(it.proposal?.1)),
             ballots: [VotePhase::Prepare, VotePhase::Commit].map(|it| self.ballot(id, it)),
         }
+    }
+
+    fn replies(&self, id: NodeId) -> Vec<u64> {
+        let Some(Node::Client(client)) = self.world.node(id) else { return Vec::new() };
+        client.replies.iter().map(|(_, result, _)| *result).collect()
     }
 
     fn client_state(&self, id: NodeId) -> ClientState {

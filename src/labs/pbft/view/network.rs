@@ -2,9 +2,10 @@
 
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
-    Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, s_curve, stroke, xy, xywh,
+    Brush, Paint, Point, Rect, Sheet, Sign, Tone, bezier_points, fill, palette, s_curve, stroke,
+    xy, xywh,
 };
-use faultline_sim::{NodeId, tr};
+use faultline_sim::{NodeId, tr, trn};
 
 use super::{ClientState, Facts, ReplicaFacts, Role, ballots};
 use crate::LAB;
@@ -77,6 +78,11 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
         }
 
         draw_client(sheet, (*client, card), *state, facts);
+        if sheet.is_wide() {
+            draw_replies(sheet, card.below(80.0).moved(0.0, 6.0), &facts.replies[index], facts);
+        } else if facts.clients.len() == 1 {
+            draw_replies(sheet, areas.clients.after(card, gap), &facts.replies[index], facts);
+        }
     }
 
     for (index, one) in facts.replicas.iter().enumerate() {
@@ -97,6 +103,31 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
             .part(&["votes", "vote"], card, |sheet| ballots::draw_row(sheet, card, replica, facts));
         draw_disc(sheet, disc(replica.id), replica);
     }
+}
+
+/// Draws a tile for each reply that a client has received, and for each that it still needs.
+fn draw_replies(sheet: &mut Sheet, area: Rect, replies: &[u64], facts: &Facts) {
+    let needed = facts.replies_needed;
+    let equal = |result: &u64| replies.iter().filter(|it| *it == result).count();
+    let missing = needed.saturating_sub(replies.iter().map(equal).max().unwrap_or(0));
+    let count = replies.len() + missing;
+    let [words, tiles] = area.rows([4, 5], 1.0);
+
+    sheet.part(&["replies"], area, |sheet| {
+        let rule = trn!(needed, "Needs {needed} reply", "Needs {needed} equal replies");
+        sheet.write(words, Place::Left, &[boxes::note(rule, Tone::Quiet)]);
+        for index in 0..count {
+            let tile = tiles.cell(index, (count.max(3), 1), 4.0);
+            let Some(result) = replies.get(index) else {
+                sheet.rect(tile, 6.0, Brush::RESERVED);
+                continue;
+            };
+
+            let tone = if equal(result) >= needed { Tone::Good } else { Tone::Doubt };
+            sheet.rect(tile, 6.0, fill(palette(tone).tint).edge(palette(tone).line, 1.4));
+            sheet.write(tile, Place::Centre, &[boxes::label(result, tone)]);
+        }
+    });
 }
 
 fn draw_disc(sheet: &mut Sheet, area: Rect, replica: &ReplicaFacts) {

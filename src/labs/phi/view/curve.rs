@@ -233,6 +233,11 @@ impl Chart<'_> {
             .is_revealed()
             .then(|| (self.facts.patience(self.reading), tr!("Phi"), Tone::Seen));
 
+        // The labels of two marks that are close together point away from each other.
+        let fixed_x = self.x(self.facts.fixed_timeout.us());
+        let phi_x = phi.map(|(limit, ..)| self.x(limit.us()));
+        let close = phi_x.filter(|x| (x - fixed_x).abs() < 2.6 * size).map(|x| x.midpoint(fixed_x));
+
         for (limit, name, tone) in
             [(self.facts.fixed_timeout, tr!("Fixed timeout"), Tone::Doubt)].into_iter().chain(phi)
         {
@@ -244,11 +249,13 @@ impl Chart<'_> {
                 );
                 sheet.clock(top, size * 0.26, palette(tone).line);
 
-                sheet.text_if_free(
-                    xy(top.x.min(self.gaps.right - 36.0), y),
-                    name,
-                    sheet.note_style(tone).centred(),
-                );
+                let style = sheet.note_style(tone);
+                let (x, style) = match close {
+                    Some(middle) if top.x < middle => (middle - 4.0, style.right()),
+                    Some(middle) => (middle + 4.0, style),
+                    None => (top.x.min(self.gaps.right - 36.0), style.centred()),
+                };
+                sheet.text_if_free(xy(x, y), name, style);
             }
         }
 

@@ -280,7 +280,8 @@ fn draw_gate(sheet: &mut Sheet, areas: &Areas, release: &Release) {
         Tone::Seen if agrees && factor >= 2.0 => {
             tr!("Version {new} failed {factor} times as often as version {old}")
         }
-        _ if is_open => tr!("It saw no clear difference in the canary").into(),
+        // The gate may have been opened by hand, before it could see anything.
+        _ if is_open => String::new(),
         _ if is_at_gate && release.new_users == 0 => tr!("The canary has not started yet").into(),
         Tone::Plain if is_at_gate => String::new(),
         _ if !sheet.is_revealed() || tone == Tone::Bad => String::new(),

@@ -23,6 +23,9 @@ use crate::protocol::website::THREAD_COUNT;
 use crate::spec::history::ServiceHistory;
 use crate::spec::{blocked_thread_count, people, service};
 
+/// A timeout of this length or more frees no thread in time to help anybody, and is not drawn.
+const LONG_TIMEOUT: Span = Span::from_secs(30);
+
 /// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultProgress {
@@ -40,6 +43,10 @@ pub struct Shop {
     pub spare: Spare,
     /// The second server's worst defect.
     spare_defect: Option<Defect>,
+    /// Whether the website passes orders to the second server, because the first does not take them.
+    is_diverting: bool,
+    /// The website's timeout, if it is below [`LONG_TIMEOUT`].
+    timeout: Option<Span>,
     busy_threads: usize,
     pub visitors: [Visitor; PERSON_COUNT],
     /// Whether a double sale is the only cause of an unserved request.
@@ -109,10 +116,10 @@ impl Shop {
         let refuses = first.progress == FaultProgress::Failure
             && first.measured_kind().effect != FailureEffect::SellsTwice;
         let is_connected = |node| world.reaches(WEBSITE, node) && world.reaches(node, WEBSITE);
-        let takes_over = (refuses || !is_connected(ORDER_SERVICE))
+        let can_divert = (refuses || !is_connected(ORDER_SERVICE))
             && is_connected(SPARE_SERVICE)
-            && is_connected(PEOPLE)
-            && !requests.service().failed;
+            && is_connected(PEOPLE);
+        let takes_over = can_divert && !requests.service().failed;
 
         let visitors = visitor_states(world, requests);
         let is_only_oversold = requests.damage().is_some()
@@ -159,6 +166,8 @@ impl Shop {
                     it.most_damaging_defect().or(it.defects.iter().find(|it| !it.is_fixed))
                 })
                 .copied(),
+            is_diverting: can_divert && world.config().spare,
+            timeout: Some(world.config().timeout).filter(|it| *it < LONG_TIMEOUT),
             busy_threads: blocked_thread_count(world),
             visitors,
             is_only_oversold,

@@ -1,6 +1,7 @@
 //! The website with its threads, the second server, and the people.
 
 use faultline_kit::scene::SceneExt;
+use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
     Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, regular, stroke, xy, xywh,
 };
@@ -28,6 +29,15 @@ pub fn draw(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
     let brush = if shop.spare == Spare::Off { Brush::RESERVED } else { stroke(Paint::Blue, 3.0) };
     sheet.lane((WEBSITE, SPARE_SERVICE), &[from, to].map(|y| xy(spare.centre().x, y)), brush);
     sheet.node(SPARE_SERVICE, spare, |sheet| draw_spare(sheet, spare, shop));
+    if shop.is_diverting {
+        let x = spare.centre().x + sheet.pick(40.0, 26.0, 70.0);
+        let area = Rect::around(xy(x, from.midpoint(to)), 22.0 * areas.scale);
+        sheet.part(&["diverted"], area, |sheet| {
+            pipe::draw_parcel(sheet, area.centre(), 0.9 * areas.scale, Tone::Special)
+        });
+        sheet.chevron(xy(spare.centre().x, to), xy(0.0, (to - from).signum()), brush);
+    }
+
     sheet.node(PEOPLE, groups[0].union(&groups[1]), |sheet| {
         sheet.part(&["ordering"], groups[0], |sheet| draw_group(sheet, areas, shop, 0));
         sheet.part(&["browsing"], groups[1], |sheet| draw_group(sheet, areas, shop, 1));
@@ -69,6 +79,22 @@ fn draw_website(sheet: &mut Sheet, areas: &Areas, shop: &Shop) {
         if has_spread {
             sheet.badge(website, Sign::Fault);
         }
+    }
+
+    let mut threads = threads;
+    if let Some(timeout) = shop.timeout {
+        let row = if sheet.is_upright() {
+            threads.right -= 118.0;
+            xywh(threads.right + 6.0, threads.top + 3.0, 112.0, 24.0)
+        } else {
+            threads.bottom -= sheet.pick(44.0, 26.0, 0.0);
+            Rect { top: threads.bottom + 8.0 * areas.scale, ..website.inset(8.0 * areas.scale) }
+        };
+        sheet.part(&["timeout"], row, |sheet| {
+            sheet.rect(row, row.height() / 2.0, fill(Paint::Seen));
+            let text = boxes::label(tr!("Timeout {timeout}"), Tone::Seen).paint(Paint::OnBlue);
+            sheet.write(row, Place::Centre, &[text]);
+        });
     }
 
     sheet.part(&["threads"], threads, |sheet| {

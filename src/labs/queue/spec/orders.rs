@@ -48,6 +48,8 @@ pub struct Order {
     pub forgotten_by: Option<NodeId>,
     pub redelivery: Option<Redelivery>,
     pub delivery: Option<(Letter, NodeId, Time)>,
+    /// Whether the worker of the latest delivery has sent its ACK.
+    pub is_acknowledged: bool,
     pub is_stored: bool,
     /// Whether the latest delivery was lost, given up or finished while its worker was running.
     pub is_released: bool,
@@ -100,6 +102,7 @@ impl Order {
     fn deliver(&mut self, letter: Letter, to: NodeId, world: &World<Node>) {
         self.is_released = false;
         let previous = self.delivery.replace((letter, to, world.now()));
+        self.is_acknowledged = false;
         self.redelivery = previous
             .filter(|(it, ..)| it.number == letter.number && letter.deliveries > 1)
             .map(|(_, from, at)| {
@@ -179,6 +182,10 @@ impl Orders {
             Msg::Deliver(letter) => {
                 self.holder = Some(to);
                 self.entry(letter.order).deliver(letter, to, world);
+            }
+            Msg::Ack(letter) => {
+                let is_latest = |it: &&mut Order| it.delivery.is_some_and(|it| it.0 == letter);
+                self.all.iter_mut().filter(is_latest).for_each(|it| it.is_acknowledged = true);
             }
             Msg::Shipped(letter) => {
                 let Some(order) = self.all.iter_mut().rfind(|it| it.number == letter.order) else {

@@ -1,9 +1,12 @@
 //! Draws the shop, the queue and the workers, with the envelopes that they hold.
 
-use faultline_picture::{Brush, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xywh};
+use faultline_picture::boxes::{self, Place};
+use faultline_picture::{
+    Brush, Key, Paint, Rect, Sheet, Sign, Tone, bold, fill, palette, stroke, xywh,
+};
 use faultline_sim::{Condition, Span, tr, trn};
 
-use super::{Pipeline, WorkerFacts};
+use super::{Ack, Pipeline, WorkerFacts};
 use crate::LAB;
 use crate::protocol::config::{Ordering, WriteMode};
 use crate::protocol::message::{QUEUE, SHOP};
@@ -37,6 +40,27 @@ fn envelope(sheet: &mut Sheet, area: Rect, order: u64, tone: Tone, is_dashed: bo
         &order.to_string(),
         bold(area.height() * 0.44, ink),
     );
+}
+
+/// Draws a worker's acknowledgement as a tag, with its state below it.
+fn draw_ack(sheet: &mut Sheet, area: Rect, ack: Ack) {
+    let (state, tone) = match ack {
+        Ack::NotSent => (tr!("of an ACK" => "not sent"), Tone::Quiet),
+        Ack::Sent => (tr!("of an ACK" => "sent"), Tone::Good),
+        Ack::Lost => (tr!("of an ACK" => "lost"), Tone::Bad),
+    };
+
+    let colours = palette(tone);
+    let (brush, ink) = match ack {
+        Ack::NotSent => (Brush::RESERVED, colours.text),
+        Ack::Sent | Ack::Lost => (fill(colours.solid), colours.on_solid),
+    };
+
+    let [tag, words] = area.rows([1, 1], 2.0);
+    let tag = tag.column_at(tag.centre().x, sheet.pick(62.0, 42.0, 46.0));
+    sheet.rect(tag, tag.height() / 2.0, brush);
+    sheet.write(tag, Place::Centre, &[boxes::label(tr!("ACK"), tone).paint(ink)]);
+    sheet.write(words, Place::Centre, &[boxes::note(state, tone)]);
 }
 
 impl Pipeline {
@@ -261,7 +285,7 @@ impl Pipeline {
             );
 
             let slot = Rect::from_centre_size(
-                area.at(0.5, 0.71),
+                area.at(0.33, 0.71),
                 area.height() * 0.56,
                 area.height() * 0.41,
             );
@@ -276,6 +300,12 @@ impl Pipeline {
                 None => sheet.rect(slot, 8.0, Brush::RESERVED),
             }
 
+            if let Some(ack) = worker.ack {
+                let place = Rect { left: slot.right + 4.0, right: area.right - 4.0, ..slot };
+                sheet.keyed(Key("ack", worker.id.number().into()), |sheet| {
+                    draw_ack(sheet, place, ack)
+                });
+            }
             if tone == Tone::Bad && condition != Condition::Paused {
                 sheet.badge(area, Sign::Fault);
             }

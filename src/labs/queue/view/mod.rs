@@ -56,6 +56,7 @@ pub struct Pipeline {
     publish: WriteMode,
     ordering: Ordering,
     delivery_limit: u64,
+    deduplicates: bool,
     saved_order: u64,
     unpublished: Vec<u64>,
     /// Whether the oldest unpublished order, or else the next one, is in the outbox.
@@ -82,9 +83,18 @@ struct WorkerFacts {
     timeout: Option<(u64, Lease)>,
     /// Whether that acknowledgement is in flight.
     has_sent_ack: bool,
+    /// The acknowledgement of that order, or else of the job.
+    ack: Option<Ack>,
     reaches_warehouse: bool,
     /// The time between the previous delivery of the job's message and this one, if the timeout explains it.
     redelivered_after: Option<Span>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Ack {
+    NotSent,
+    Sent,
+    Lost,
 }
 
 impl WorkerFacts {
@@ -117,12 +127,22 @@ impl WorkerFacts {
             })
             .map(|(order, it)| (order, Lease { until: world.now() + it.until.since(clock), ..it }));
 
+        let has_sent_ack = timeout.is_some_and(|(order, _)| is_ack_in_flight(world, order));
+        let awaited = timeout.and_then(|(order, _)| spec.orders.get(order));
+        let ack = match job {
+            _ if has_sent_ack => Some(Ack::Sent),
+            _ if awaited.is_some_and(|it| it.is_acknowledged) => Some(Ack::Lost),
+            Some(job) if job.is_acknowledged => Some(Ack::Sent),
+            _ => job.map(|_| Ack::NotSent),
+        };
+
         WorkerFacts {
             id,
             job,
             froze_for,
             timeout,
-            has_sent_ack: timeout.is_some_and(|(order, _)| is_ack_in_flight(world, order)),
+            has_sent_ack,
+            ack,
             reaches_warehouse: world.reaches(id, WAREHOUSE),
             redelivered_after: redelivery
                 .filter(|it| it.to == id && it.after <= world.config().visibility)
@@ -181,6 +201,7 @@ impl Pipeline {
             publish: config.publish,
             ordering: config.ordering,
             delivery_limit: config.deliveries,
+            deduplicates: config.dedupe,
             saved_order: shop.saved_order,
             uses_outbox: unpublished
                 .first()

@@ -49,6 +49,7 @@ impl Pipeline {
             Status::Open if order.has_waited(DEADLINE, self.now) => (tr!("Overdue"), Tone::Bad),
             Status::Open if order.parcels > 0 => (tr!("Unsaved"), Tone::Doubt),
             Status::Open => (tr!("state of an order" => "Pending"), Tone::Quiet),
+            Status::Shipped if order.is_deduplicated => (tr!("Repeat ignored"), Tone::Good),
             Status::Shipped => (tr!("Shipped once"), Tone::Good),
             Status::Late => (tr!("Late"), Tone::Bad),
             Status::DeadLetter => (tr!("Set aside"), Tone::Bad),
@@ -67,7 +68,8 @@ impl Pipeline {
 
     pub(super) fn draw_warehouse(&self, sheet: &mut Sheet, area: Rect) {
         let (margin, header) = sheet.pick((12.0, 54.0), (6.0, 34.0), (7.0, 32.0));
-        let shelf = Rect { top: area.top + header, ..area.inset(margin) };
+        let note_height = if self.deduplicates { sheet.pick(22.0, 16.0, 0.0) } else { 0.0 };
+        let shelf = Rect { top: area.top + header + note_height, ..area.inset(margin) };
         let total =
             ORDERS_SHOWN as f64 + if self.victim.is_some() { VICTIM_ROWS - 2.0 } else { 0.0 };
 
@@ -78,6 +80,12 @@ impl Pipeline {
                 &LAB.node_name(WAREHOUSE),
                 sheet.title_style(Tone::Plain),
             );
+
+            if self.deduplicates {
+                let at =
+                    area.offset(sheet.pick(20.0, 20.0, 160.0), header * 0.72 + note_height * 1.1);
+                sheet.text(at, tr!("Ignores repeats"), sheet.note_style(Tone::Seen));
+            }
 
             let mut start = 0.0;
             for order in &self.rows {
@@ -113,6 +121,11 @@ impl Pipeline {
         );
 
         parcel(sheet, Rect::from_centre_size(centre, width, width * 0.9), order, tone);
+        if order.is_deduplicated {
+            let corner = centre.moved(width * 0.42, -width * 0.3);
+            sheet.sign(corner, width * 0.5, Sign::Seen);
+        }
+
         let style = sheet.note_style(if tone == Tone::Good { Tone::Quiet } else { tone });
         if !sheet.is_wide() && !sheet.is_upright() {
             let short = match order.status {

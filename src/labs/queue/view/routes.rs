@@ -168,7 +168,7 @@ impl Pipeline {
                 let meaning = if worker.has_sent_ack
                     || worker.job.is_some_and(|it| it.letter.order == order)
                 {
-                    tr!("after a remaining time" => "until the ACK timeout").into()
+                    tr!("after a remaining time" => "until the visibility timeout").into()
                 } else {
                     // Translators: follows a remaining time.
                     tr!("until order {order} times out")

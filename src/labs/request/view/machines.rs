@@ -90,6 +90,9 @@ pub fn draw_service(sheet: &mut Sheet, areas: &Areas, payment: &Payment) {
     let [card, repeat] = areas.results;
     draw_machine(sheet, areas.service, SERVER);
     sheet.part(&["card"], card, |sheet| draw_bank_card(sheet, card, payment.charges));
+    if let Some(stores) = &payment.stores {
+        stores.draw(sheet, areas.stores);
+    }
 
     let (title, note, tone) = match (payment.charges, payment.duplicate_detected) {
         (2.., _) => (tr!("Charged again"), tr!("It took a repeat for a new payment"), Tone::Bad),

@@ -6,12 +6,14 @@ pub mod actions;
 mod exchange;
 pub mod headlines;
 mod machines;
+mod stores;
 
 use faultline_picture::{Rect, Sheet, Subject, xywh};
 use faultline_sim::{Condition, RequestLog, Span, Time, World, tr};
 
 use crate::protocol::node::{CLIENT, Client, Node, SERVER};
 use crate::spec::history::{Attempt, Fate, PaymentHistory};
+use stores::Stores;
 
 /// Everything that the picture shows.
 #[derive(PartialEq)]
@@ -28,6 +30,8 @@ pub struct Payment {
     /// Whether the second attempt has been read as a repeat, or is about to be.
     is_repeat_read: bool,
     timeout: Span,
+    /// Where the service keeps the last payment's number, unless it ignores numbers.
+    stores: Option<Stores>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -47,6 +51,8 @@ struct Areas {
     service: Rect,
     /// The bank card, and below or beside it the result of a repeated request.
     results: [Rect; 2],
+    /// The service's memory and its disk.
+    stores: Rect,
 }
 
 const WIDE: Areas = Areas {
@@ -56,7 +62,8 @@ const WIDE: Areas = Areas {
     customer: xywh(20.0, 400.0, 258.0, 114.0),
     exchange: xywh(304.0, 70.0, 576.0, 440.0),
     service: xywh(890.0, 4.0, 482.0, 526.0),
-    results: [xywh(1056.0, 96.0, 292.0, 180.0), xywh(1056.0, 316.0, 292.0, 180.0)],
+    results: [xywh(1056.0, 72.0, 292.0, 160.0), xywh(1056.0, 248.0, 292.0, 112.0)],
+    stores: xywh(1056.0, 378.0, 292.0, 136.0),
 };
 
 const COMPACT: Areas = Areas {
@@ -66,7 +73,8 @@ const COMPACT: Areas = Areas {
     customer: xywh(10.0, 244.0, 136.0, 62.0),
     exchange: xywh(158.0, 34.0, 256.0, 276.0),
     service: xywh(420.0, 4.0, 216.0, 310.0),
-    results: [xywh(488.0, 62.0, 140.0, 92.0), xywh(488.0, 200.0, 140.0, 92.0)],
+    results: [xywh(488.0, 52.0, 140.0, 76.0), xywh(488.0, 136.0, 140.0, 86.0)],
+    stores: xywh(476.0, 232.0, 154.0, 74.0),
 };
 
 const UPRIGHT: Areas = Areas {
@@ -74,9 +82,10 @@ const UPRIGHT: Areas = Areas {
     timer: xywh(16.0, 38.0, 48.0, 48.0),
     state: xywh(70.0, 44.0, 134.0, 46.0),
     customer: xywh(210.0, 20.0, 136.0, 60.0),
-    exchange: xywh(20.0, 102.0, 280.0, 208.0),
-    service: xywh(4.0, 320.0, 350.0, 120.0),
-    results: [xywh(190.0, 354.0, 154.0, 78.0), xywh(14.0, 354.0, 166.0, 78.0)],
+    exchange: xywh(20.0, 98.0, 280.0, 194.0),
+    service: xywh(4.0, 298.0, 350.0, 146.0),
+    results: [xywh(204.0, 330.0, 140.0, 70.0), xywh(14.0, 330.0, 182.0, 70.0)],
+    stores: xywh(14.0, 405.0, 330.0, 34.0),
 };
 
 impl Payment {
@@ -117,6 +126,7 @@ impl Payment {
                 _ => it.reply.is_some() && it.charge.is_none(),
             }),
             timeout: world.config().timeout,
+            stores: Stores::of(world),
         }
     }
 }
@@ -130,9 +140,12 @@ impl Subject for Payment {
     }
 
     fn table(&self) -> Vec<(String, String)> {
-        vec![
+        let mut table = vec![
             (tr!("Shop").into(), machines::shop_caption(self).0.into()),
             (tr!("bank card" => "Card").into(), machines::card_label(self.charges)),
-        ]
+        ];
+        let stores = self.stores.iter().flat_map(Stores::contents);
+        table.extend(stores.map(|(name, content, _)| (name.into(), content)));
+        table
     }
 }

@@ -34,6 +34,22 @@ fn draw_call(sheet: &mut Sheet, place: Rect, call: Call, facts: &Facts) {
     }
 }
 
+/// Draws a clock that has run out, with the number of calls that the database has skipped for that reason.
+fn draw_deadline(sheet: &mut Sheet, area: Rect, skipped: u64) {
+    let card =
+        Rect::from_centre_size(area.centre(), area.width() * 0.92, sheet.pick(110.0, 66.0, 62.0));
+    let [icon, words] = card.inset(sheet.gap() / 2.0).columns([1, 4], sheet.gap() / 2.0);
+    let note = trn!(skipped, "{skipped} call skipped in 1 s", "{skipped} calls skipped in 1 s");
+
+    sheet.panel(card, Tone::Seen);
+    sheet.clock(icon.centre(), icon.width().min(icon.height()) * 0.42, Paint::Seen);
+    sheet.write(
+        words,
+        Place::Left,
+        &[boxes::title(tr!("Deadline passed"), Tone::Seen), boxes::note(note, Tone::Plain)],
+    );
+}
+
 impl Facts {
     /// Once a service has given up a call, it no longer knows whether a retry had caused it.
     pub fn abandoned_paint(&self, call: Call) -> Paint {
@@ -248,6 +264,14 @@ impl Facts {
             draw_call(sheet, at, it, self)
         });
         self.draw_queue_notes(sheet, tray, &calls);
+
+        // The queue fills from the side of the threads, so the other side is free.
+        let skipped = self.database().calls.expired;
+        if skipped > 0 && count > 4 * ROW_MAX && 4 * self.pool.waiting() < count as u64 {
+            let [free, _] =
+                if sheet.is_upright() { tray.rows([2, 1], 0.0) } else { tray.columns([2, 1], 0.0) };
+            sheet.part(&["deadline"], free, |sheet| draw_deadline(sheet, free, skipped));
+        }
     }
 
     /// Counts the abandoned calls and the others, below the part of the queue that they fill.

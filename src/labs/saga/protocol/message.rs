@@ -5,7 +5,7 @@ use std::fmt;
 use faultline_kit::Syntax;
 use faultline_sim::{Message, NodeId};
 
-/// Number of steps in a transfer: record the transfer, debit the payer, credit the payee, and send a notification.
+/// Number of steps in a transfer: record the transfer, debit the payer, credit the payee, and check for fraud.
 pub const STEP_COUNT: usize = 4;
 
 /// Amount of each transfer.

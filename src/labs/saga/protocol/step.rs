@@ -1,4 +1,4 @@
-//! One step of the saga: the record keeper, a bank, or the notification service. Each step saves its state for the
+//! One step of the saga: the record keeper, a bank, or the fraud service. Each step saves its state for the
 //! latest transfer, so that duplicated and late requests are harmless.
 
 use faultline_kit::{NodeRole, fire};

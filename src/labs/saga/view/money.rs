@@ -192,7 +192,9 @@ fn draw_gate(sheet: &mut Sheet, facts: &Facts, bank: &Step, pipe: Rect) {
 
 fn draw_sum(sheet: &mut Sheet, facts: &Facts, pipe: Rect) {
     let amount = facts.missing.abs();
+    let is_stuck = facts.banks().iter().any(|it| matches!(it.undo, Some(Undo::Failing)));
     let (title, tone) = match facts.missing {
+        0 if is_stuck => (tr!("The refund is stuck").into(), Tone::Doubt),
         0 => (tr!("No money is missing").into(), Tone::Quiet),
         1.. if facts.lost == amount => (tr!("${amount} is lost"), Tone::Bad),
         1.. => (tr!("${amount} is in neither account"), Tone::Doubt),

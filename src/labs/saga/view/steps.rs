@@ -16,7 +16,7 @@ pub fn title(index: usize, step: &Step) -> String {
         0 => tr!("verb, the first step of a transfer" => "Record").into(),
         DEBIT => tr!("Take from {owner}"),
         CREDIT => tr!("Give to {owner}"),
-        _ => tr!("Notify").into(),
+        _ => tr!("Fraud check").into(),
     }
 }
 

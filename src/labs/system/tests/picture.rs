@@ -106,7 +106,7 @@ fn call_has_a_label_only_while_a_policy_fires_or_after_a_change() {
         labels(&Drawn::after(&format!("{design}; {lines}"))).join(", ")
     };
     assert_eq!(labels_after("3s stop"), "");
-    assert_eq!(labels_after("1s pause db; 2s stop"), "1 retry, timeout 500 ms");
+    assert_eq!(labels_after("1s pause db; 2s stop"), "max. 1 retry, timeout 500 ms");
     assert_eq!(labels_after("1s pause db; 2s resume db; 9s stop"), "");
     assert_eq!(labels_after("1s command web change db: timeout 2s; 3s stop"), "timeout 2 s");
     assert_eq!(labels_after("1s command web change db: timeout 500ms; 3s stop"), "changed");

@@ -285,7 +285,7 @@ fn labelled_clauses(clauses: &Clauses) -> impl Iterator<Item = (Option<Mechanism
         Policy::Timeout(time) => (Some(Mechanism::Timeout), tr!("timeout {time}")),
         Policy::Retry(values) => {
             let count = values.count("attempts") - 1;
-            (Some(Mechanism::Retry), trn!(count, "1 retry", "{count} retries"))
+            (Some(Mechanism::Retry), trn!(count, "max. 1 retry", "max. {count} retries"))
         }
         Policy::Breaker(_) => (None, tr!("breaker").into()),
         Policy::Bulkhead(permits) => (Some(Mechanism::Bulkhead), tr!("bulkhead {permits}")),
