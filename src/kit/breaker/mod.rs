@@ -131,8 +131,10 @@ pub enum Decision {
     ConsecutiveFailures(u32),
     /// Enough probes succeeded, so the breaker closed.
     ProbesSucceeded,
-    /// Too many probes failed or were slow, so the breaker reopened. For `InARow`, one failure is enough.
+    /// Too many probes failed, so the breaker reopened. For `InARow`, one failure is enough.
     ProbesFailed,
+    /// Too many probes were slow, so the breaker reopened.
+    ProbesSlow,
 }
 
 /// A circuit breaker.
@@ -270,16 +272,11 @@ impl Breaker {
 
         let Probes { completed, failed, slow, .. } = probes;
         let rates = CallCounts { calls: completed, failed, slow };
-        let is_unhealthy = match settings.window {
-            WindowKind::InARow => failed > 0,
-            WindowKind::Count | WindowKind::Time => {
-                rates.failed_at_least(settings.failure_percent)
-                    || rates.slow_at_least(settings.slow_percent)
-            }
-        };
-
-        if is_unhealthy {
+        let has_rates = settings.window != WindowKind::InARow;
+        if is_decided || has_rates && rates.failed_at_least(settings.failure_percent) {
             self.open(Decision::ProbesFailed, now, settings)
+        } else if has_rates && rates.slow_at_least(settings.slow_percent) {
+            self.open(Decision::ProbesSlow, now, settings)
         } else {
             self.close(settings);
             Decision::ProbesSucceeded

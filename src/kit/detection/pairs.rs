@@ -268,7 +268,7 @@ impl Pairs {
             failing,
             total,
             failed: failing > 0,
-            unmet_need: Some(msg!("not every node is both running and trusted")),
+            unmet_need: Some(msg!("users have lost a node, which is stopped or suspected")),
         }
     }
 

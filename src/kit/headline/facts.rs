@@ -70,6 +70,7 @@ impl<'a> Facts<'a> {
             "served" => (self.is_in_use() && service.failing == 0 && self.waiting() == 0).into(),
             "counted-waiting" => self.run.user_count().waiting.into(),
             "counted-served" => self.run.user_count().served.into(),
+            "unused-since-harm" => self.run.user_count().is_unused_since_harm.into(),
             "counted" => self.run.user_count().total().into(),
             "answered" => requests.totals().served().into(),
             "failures" => failures.len().into(),

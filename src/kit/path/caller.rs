@@ -85,8 +85,12 @@ impl<M: Mechanism> PathNode<M> {
         cx.trust(from);
 
         let Some(&Attempt { job_id, .. }) = self.calls.get(call) else {
-            self.tally.late += u64::from(outcome.is_good());
-            fire!(cx, LateAnswer, call);
+            if outcome.is_good() {
+                self.tally.late += 1;
+                fire!(cx, LateAnswer, call);
+            } else {
+                fire!(cx, LateAnswer::Error, call);
+            }
             return;
         };
 

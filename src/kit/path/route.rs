@@ -1,7 +1,7 @@
 //! Whether requests and answers can currently travel along a path. Request counts cover the last second, so they cannot
 //! tell.
 
-use faultline_sim::{NodeId, Ppm, Span, World};
+use faultline_sim::{Input, NodeId, Ppm, Span, World};
 
 use super::mechanism::Mechanism;
 use super::node::PathNode;
@@ -39,4 +39,17 @@ pub fn obstacles<M: Mechanism>(world: &World<PathNode<M>>, path: &[NodeId]) -> V
 
     obstacles.sort();
     obstacles
+}
+
+/// Returns whether a fault of the given kind has ended so recently that the counts still include the requests that it
+/// harmed, whose users wait for `patience`. Nothing in the present explains those failures.
+pub fn has_just_ended<M: Mechanism>(
+    world: &World<PathNode<M>>,
+    patience: Span,
+    is_of_kind: impl Fn(&Input) -> bool,
+) -> bool {
+    // The counts cover up to 1.1 s.
+    let aftermath = patience + Span::from_ms(1_100);
+    let mut ends = world.ledger().faults_from(is_of_kind).filter_map(|fault| fault.ended);
+    ends.any(|end| world.now().since(end) < aftermath)
 }

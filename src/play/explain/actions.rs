@@ -9,14 +9,12 @@ use faultline_kit::words::format_list;
 use faultline_kit::{Lab, LabelKey, Param, SWITCH};
 use faultline_sim::language::{self, join_sentences, translate};
 use faultline_sim::view::Envelope;
-use faultline_sim::{
-    Cause, Input, Latency, LinkSettings, NodeId, Ppm, Span, Step, StepIndex, msg, tr, trn,
-};
+use faultline_sim::{Cause, Input, LinkSettings, NodeId, Ppm, Span, Step, StepIndex, msg, tr, trn};
 
 use crate::Session;
 use crate::explain::headline::CheckedHeadline;
 use crate::explain::names::labels::{choice_label, find_label, lab_action_clause, setting_label};
-use crate::explain::narrate::{capitalized_unless_name, describe_input};
+use crate::explain::narrate::{capitalized_unless_name, describe_input, describe_latency};
 
 /// The id of a headline that only tells an action.
 pub const ACTION_HEADLINE: &str = "action";
@@ -141,6 +139,7 @@ fn clause(lab: &Lab, (input, message): Action) -> String {
             lab_action_clause(lab, *node, words)
         }
         Input::Partition(groups) => partition_clause(groups),
+        Input::Resume(node) => tr!("{node} resumes, and handles whatever has waited for it"),
         Input::Slow(node, span) if *span > Span::ZERO => {
             tr!("{node} now takes {span} to handle each event")
         }
@@ -166,7 +165,7 @@ fn joint_clause(group: &[Action]) -> Option<String> {
         Input::Restart(_) => tr!("{nodes} restart"),
         Input::Wipe(_) => tr!("{nodes} lose the data on their disks"),
         Input::Pause(_) => tr!("{nodes} are paused"),
-        Input::Resume(_) => tr!("{nodes} resume"),
+        Input::Resume(_) => tr!("{nodes} resume, and handle whatever has waited for them"),
         Input::Slow(_, Span::ZERO) => tr!("{nodes} run at normal speed again"),
         Input::Slow(_, span) => tr!("{nodes} now take {span} to handle each event"),
         _ => return None,
@@ -214,16 +213,7 @@ fn link_behaviour(settings: &LinkSettings) -> String {
     ];
     let faults = shares.into_iter().filter(|(_, share)| *share != Ppm::NEVER);
     let faults: Vec<_> = faults.map(|(text, share)| language::format(text, &[&share])).collect();
-    if !faults.is_empty() {
-        return format_list(&faults);
-    }
-
-    match settings.latency {
-        Latency::Constant(span) => tr!("takes {span}"),
-        Latency::Uniform { min, max } => tr!("takes {min} to {max}"),
-        Latency::LogNormal { median, .. } => tr!("takes about {median}"),
-        Latency::Pareto { min, .. } => tr!("takes {min} or longer"),
-    }
+    if faults.is_empty() { describe_latency(settings.latency) } else { format_list(&faults) }
 }
 
 fn partition_clause(groups: &[Vec<NodeId>]) -> String {

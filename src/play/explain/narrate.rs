@@ -220,9 +220,11 @@ pub(super) fn describe_input(lab: &Lab, input: &Input, message: Option<&Envelope
             tr!("the disk of {node} slows down: each write takes {span}")
         }
         Input::Skew(node, 0) => tr!("the clock of {node} is accurate again"),
-        Input::Skew(node, ppm @ 1..) => tr!("the clock of {node} runs {ppm} ppm too fast"),
+        Input::Skew(node, ppm @ 1..) => {
+            tr!("the clock of {node} runs {share} too fast", share = Ppm(ppm.unsigned_abs()))
+        }
         Input::Skew(node, ppm) => {
-            tr!("the clock of {node} runs {ppm} ppm too slow", ppm = ppm.unsigned_abs())
+            tr!("the clock of {node} runs {share} too slow", share = Ppm(ppm.unsigned_abs()))
         }
         Input::Cut(from, to) => tr!("the link from {from} to {to} is cut"),
         Input::Heal(from, to) => tr!("the link from {from} to {to} is healed"),
@@ -259,15 +261,17 @@ pub(super) fn describe_input(lab: &Lab, input: &Input, message: Option<&Envelope
     }
 }
 
-/// Describes a link's settings: `takes 5 ms to 15 ms and loses 20%`.
-pub(crate) fn describe_link_settings(settings: &LinkSettings) -> String {
-    let takes = match settings.latency {
-        Latency::Constant(span) => tr!("takes {span}"),
-        Latency::Uniform { min, max } => tr!("takes {min} to {max}"),
+pub(crate) fn describe_latency(latency: Latency) -> String {
+    match latency {
+        Latency::Uniform { min, max } if min < max => tr!("takes {min} to {max}"),
+        Latency::Constant(span) | Latency::Uniform { min: span, .. } => tr!("takes {span}"),
         Latency::LogNormal { median, .. } => tr!("takes about {median}"),
         Latency::Pareto { min, .. } => tr!("takes {min} or longer"),
-    };
+    }
+}
 
+/// Describes a link's settings: `takes 5 ms to 15 ms and loses 20%`.
+pub(crate) fn describe_link_settings(settings: &LinkSettings) -> String {
     let shares = [
         (msg!("loses {share}"), settings.loss),
         (msg!("doubles {share}"), settings.duplication),
@@ -276,7 +280,7 @@ pub(crate) fn describe_link_settings(settings: &LinkSettings) -> String {
 
     let does = shares.into_iter().filter(|(_, share)| *share != Ppm::NEVER);
     let does = does.map(|(template, share)| language::format(template, &[&share]));
-    format_list(&[takes].into_iter().chain(does).collect::<Vec<_>>())
+    format_list(&[describe_latency(settings.latency)].into_iter().chain(does).collect::<Vec<_>>())
 }
 
 /// Describes the first kind of message that the step sent, and its recipients.
@@ -410,8 +414,8 @@ when sent Hello n2 *: corrupt it
             "n1 runs at normal speed again.",
             "The disk of n1 slows down: each write takes 50 ms.",
             "The disk of n1 is fast again.",
-            "The clock of n1 runs 500 ppm too fast.",
-            "The clock of n1 runs 500 ppm too slow.",
+            "The clock of n1 runs 0.05% too fast.",
+            "The clock of n1 runs 0.05% too slow.",
             "The clock of n1 is accurate again.",
             "n1's greet timer is fired manually: it greets a neighbour.",
             "n1 gets command `add 2`.",

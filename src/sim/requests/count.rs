@@ -37,6 +37,8 @@ pub struct UserCount {
     pub silence: Option<Span>,
     /// Whether the lab has client nodes, and all of them are down or paused.
     pub are_clients_stopped: bool,
+    /// Whether the last request to end was harmed, a whole [`WINDOW`] ago or more, and none has been sent since.
+    pub is_unused_since_harm: bool,
 }
 
 impl UserCount {
@@ -99,6 +101,11 @@ impl RequestLog {
         let answered_at = self.last_served_at.max(late_answer.map(|(at, ..)| at));
         count.silence = answered_at.map(|it| now.since(it)).filter(|it| *it >= WINDOW);
         count.are_clients_stopped = are_all_stopped(is_stopped);
+        count.is_unused_since_harm = self.open_requests.is_empty()
+            && self.overdue_requests.is_empty()
+            && self
+                .last_harm
+                .is_some_and(|(at, ..)| self.last_served_at < Some(at) && now.since(at) >= WINDOW);
         match self.audience {
             Audience::Crowd(_) | Audience::Dependents => count.waiting = self.waiting(now),
             Audience::Clients(..) | Audience::Items(..) => {

@@ -29,7 +29,7 @@ const GENERAL_NAMES: [&str; 13] = [
     "harmed",
     "served_again",
     "keeps_happening",
-    "failed_repeatedly",
+    "more_changes",
     "nothing_new",
 ];
 

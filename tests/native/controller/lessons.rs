@@ -58,7 +58,7 @@ fn the_events_that_answer_a_prediction_are_announced_once_and_in_order() {
         player.play_to_end();
 
         let heard = player.heard.join(" ");
-        let places = ["The service is paused.", "The service resumes."].map(|it| {
+        let places = ["The service is paused.", "The service resumes"].map(|it| {
             assert_eq!(heard.matches(it).count(), 1, "{it} in {heard}");
             heard.find(it)
         });

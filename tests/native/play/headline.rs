@@ -49,6 +49,10 @@ const GENERAL_CASES: &[(&str, &str)] = &[
     ("waiting", PAUSED_GATEWAY),
     ("none_served", "lab request seed=1; 1s crash s1; 6s stop"),
     ("some_not_served", "lab breaker seed=1; 2s fault s1 failing 30%; 3s stop"),
+    (
+        "not_asked_again",
+        "lab retry arrivals=by-hand; 1s fault d1 failing 100%; 2s command c1 request; 6s command d1 mend; 9s stop",
+    ),
     ("no_requests", "lab breaker seed=1; 1s crash s1; 3s crash c1; 3100ms stop"),
     ("crashed", "lab raft seed=1; 1s crash n1; 2s stop"),
     ("paused", "lab raft seed=1; 1s pause n1; 2s stop"),

@@ -159,3 +159,65 @@ fn stepping_back_finds_the_moments_of_the_whole_walk() {
         }
     }
 }
+
+/// Returns the sentences of a script's walk, with their times.
+fn sentences(script: &str) -> Vec<(Time, String)> {
+    let session = Session::play_script(&script.parse().unwrap()).unwrap();
+    walk(&session, END).iter().map(|it| (it.time, it.headline.claim().to_string())).collect()
+}
+
+#[test]
+fn a_walk_states_what_has_been_checked() {
+    let cases = [
+        // 29 heartbeats are still on their way.
+        (
+            "detectors nodes=1 detector=timeout compare=none\n2s link n1 m1 latency=3s..3s\n8s crash n1",
+            "Node 1 cannot send heartbeats to the monitor, and no detector suspects it yet.",
+        ),
+        ("detectors\n2s link n1 m1 latency=3s..3s", "to the monitor now takes 3 s."),
+        ("breaker seed=9\n3s pause s1", "the share of failed calls, 1 of "),
+        ("raft\n2s skew n1 -300000ppm", "The clock of n1 runs 30% too slow."),
+        (
+            "raft seed=4\n2s pause n2\n5s resume n2",
+            "n2 resumes, and handles whatever has waited for it. n2 sees a newer term",
+        ),
+    ];
+
+    for (script, words) in cases {
+        let told = sentences(&format!("lab {script}\n14s stop"));
+        assert!(told.iter().any(|(_, it)| it.contains(words)), "{words} in {told:#?}");
+    }
+}
+
+#[test]
+fn a_restarted_monitor_counts_the_silence_from_its_restart() {
+    for seed in 1..=effort(5, 20) {
+        let script = "3s crash m1\n4s crash n2\n6s restart m1\n14s stop";
+        let told = sentences(&format!("lab detectors seed={seed}\n{script}"));
+        let (time, sentence) = told.iter().find(|it| it.1.contains("suspect node 2,")).unwrap();
+
+        let silence = time.since(Time(6_000_000)).us() / 1_000;
+        assert!(sentence.contains(&format!("after {silence} ms of silence")), "{sentence}");
+    }
+}
+
+#[test]
+fn a_walk_tells_every_opening_of_a_breaker_or_says_that_more_follow() {
+    let mut flapping = 0;
+    for seed in 1..=effort(8, 40) {
+        let settings = "window=count size=10";
+        let mut played = Played::new("breaker", settings, seed, Some("fault s1 failing 40%"));
+        let action = played.session.inputs().last().map(|it| (it.time, it.step)).unwrap();
+        played.moments.retain(|it| it.time >= action.0);
+
+        let steps = action.1..played.session.position();
+        let steps = steps.filter_map(|step| played.session.step_at(step));
+        let openings =
+            steps.filter(|it| it.fired.iter().any(|it| it.rule == "trip_failures")).count();
+        if openings > played.count("trip_failures") {
+            assert!(played.count("more_changes") > 0, "{}", played.context());
+            flapping += 1;
+        }
+    }
+    assert!(flapping > 0);
+}

@@ -115,7 +115,7 @@ fn every_action_of_an_instant_is_told_or_summed_up() {
         ),
         (
             "lab raft; 1s pause n1; +0ms resume n1; +0ms pause n1",
-            "n1 is paused. n1 resumes. n1 is paused.",
+            "n1 is paused. n1 resumes, and handles whatever has waited for it. n1 is paused.",
         ),
         (
             "lab raft; 1s link n1 n2 loss=20%; +0ms link n2 n1 loss=20%",

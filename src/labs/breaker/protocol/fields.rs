@@ -149,6 +149,7 @@ pub fn describe_change(reason: ChangeReason) -> String {
             Decision::ConsecutiveFailures(count) => format!("{count} calls in a row failed"),
             Decision::ProbesSucceeded => "the probes succeeded".into(),
             Decision::ProbesFailed => "the probes failed".into(),
+            Decision::ProbesSlow => "the probes were slow".into(),
             Decision::Counted | Decision::Ignored | Decision::Stale => String::new(),
         },
     }

@@ -374,7 +374,8 @@ impl BreakerGuard {
             | Decision::TooManySlow(_)
             | Decision::ConsecutiveFailures(_)
             | Decision::ProbesSucceeded
-            | Decision::ProbesFailed => {
+            | Decision::ProbesFailed
+            | Decision::ProbesSlow => {
                 if result == CallOutcome::Failure {
                     fire!(cx, RecordFailure::Decisive, key, ended, took);
                 } else if is_slow {
@@ -425,6 +426,7 @@ fn report_transition(
         Decision::ConsecutiveFailures(failures) => fire!(cx, TripInARow, failures),
         Decision::ProbesSucceeded => fire!(cx, ProbesClose),
         Decision::ProbesFailed => fire!(cx, ProbesReopen),
+        Decision::ProbesSlow => fire!(cx, ProbesReopen::Slow),
         Decision::Counted | Decision::Ignored | Decision::Stale => return,
     }
 

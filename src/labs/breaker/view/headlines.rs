@@ -4,7 +4,7 @@ use faultline_kit::breaker::{Decision, WindowKind};
 use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::stage::HANGS;
-use faultline_kit::path::{PathNode, flow, obstacles};
+use faultline_kit::path::{PathNode, flow, has_just_ended, obstacles};
 use faultline_sim::panel::Passage;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
@@ -109,6 +109,7 @@ fn inaction_claim(world: &PathWorld, last: Counts) -> Option<Claim> {
         Some(StateKind::Open | StateKind::HalfOpen) => out_of_reach,
         Some(StateKind::Closed) if has_just_closed && last.refused > 0 => Some(claim!(just_closed)),
         _ if in_front.is_some() && !has_failed_call => out_of_reach,
+        _ if has_just_ended(world, world.config().user_timeout, |_| true) => out_of_reach,
         Some(StateKind::Closed) => closed_claim(world, guard),
         None => Some(claim!(failing_without_breaker)),
     }
@@ -134,8 +135,9 @@ fn closed_claim(world: &PathWorld, guard: &BreakerGuard) -> Option<Claim> {
         Some(claim!(users_give_up_first))
     } else {
         // A lowered threshold takes effect with the next result.
-        let percent = counts.failed_percent();
-        (!counts.failed_at_least(threshold)).then(|| claim!(below_threshold, percent, threshold))
+        (!counts.failed_at_least(threshold)).then(|| {
+            claim!(below_threshold, failed_calls = counts.failed, calls = counts.calls, threshold)
+        })
     }
 }
 

@@ -143,6 +143,7 @@ impl Member {
         self.role = Role::Candidate { asked: asked.clone(), answered: Vec::new() };
         if asked.is_empty() {
             fire!(cx, HoldElection::Highest, epoch = self.epoch);
+            fire!(cx, BecomeLeader::Highest, epoch = self.epoch);
             return self.become_leader(cx);
         }
 
@@ -258,6 +259,7 @@ impl Member {
         }
 
         if none_answered {
+            fire!(cx, BecomeLeader, epoch = self.epoch);
             self.become_leader(cx);
         }
     }
@@ -272,7 +274,6 @@ impl Member {
 
     /// Becomes leader and announces it, because no higher node has answered.
     fn become_leader(&mut self, cx: &mut Cx<'_, Node>) {
-        fire!(cx, BecomeLeader, epoch = self.epoch);
         self.assume_leadership(cx);
         self.announce_leadership(cx);
     }

@@ -204,6 +204,8 @@ pub fn max_timeout(
 #[derive(Clone, Debug)]
 pub struct DetectorEnsemble {
     heartbeat_history: Watch,
+    /// The time of the last real heartbeat, or else the time at which the monitor began to listen.
+    silent_since: Time,
     /// For each deadline-based detector: the number of its settings that have timed out since the last heartbeat, and
     /// the time at which its next setting times out.
     deadlines: [(usize, Time); DetectorKind::WITH_DEADLINE.len()],
@@ -215,9 +217,10 @@ pub struct DetectorEnsemble {
 }
 
 impl DetectorEnsemble {
-    pub fn new() -> DetectorEnsemble {
+    pub fn new(now: Time) -> DetectorEnsemble {
         DetectorEnsemble {
             heartbeat_history: Watch::default(),
+            silent_since: now,
             deadlines: [(0, NEVER); DetectorKind::WITH_DEADLINE.len()],
             suspecting_instances: InstanceSet::default(),
             late_ticks: 0,
@@ -243,10 +246,9 @@ impl DetectorEnsemble {
         }
     }
 
-    /// Returns the time since the last heartbeat, in whole milliseconds.
+    /// Returns how long the monitor has listened without a heartbeat, in whole milliseconds.
     pub fn silence(&self, now: Time) -> Span {
-        let silence = now.since(self.heartbeat_history.last().unwrap_or(now));
-        Span::from_ms(silence.us() / 1_000)
+        Span::from_ms(now.since(self.silent_since).us() / 1_000)
     }
 
     /// Returns the earliest pending deadline, if any.
@@ -285,6 +287,7 @@ impl DetectorEnsemble {
             &thresholds(DetectorKind::Timeout, 0, interval, max_learned_interval),
         );
         self.reset_deadlines(interval, max_learned_interval);
+        self.silent_since = now;
         self.late_ticks = 0;
         self.clear_suspicions(!InstanceSet::kind_mask(DetectorKind::Probe))
     }
@@ -386,7 +389,7 @@ mod tests {
     fn more_conservative_detector_settings_never_give_earlier_deadlines() {
         let interval = Span::from_ms(100);
         let max_learned_interval = Span::from_ms(500);
-        let mut ensemble = DetectorEnsemble::new();
+        let mut ensemble = DetectorEnsemble::new(Time::ZERO);
         for beat in 0..40_u64 {
             ensemble.record_heartbeat(
                 Time(beat * 100_000 + beat % 5 * 9_000),

@@ -106,7 +106,7 @@ impl Monitor {
         let watched = |&node: &NodeId| MonitoredNode {
             node,
             newest_heartbeat: None,
-            ensemble: DetectorEnsemble::new(),
+            ensemble: DetectorEnsemble::new(now),
             last_answered_period: None,
             // No probe has been sent yet, so no answer is missing.
             probe_answered: true,

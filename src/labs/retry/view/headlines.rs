@@ -3,7 +3,9 @@
 use faultline_kit::budget::BudgetKind;
 use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::{self, Flow};
-use faultline_kit::path::{Job, PathNode, carries_answers, carries_calls, obstacles, stage};
+use faultline_kit::path::{
+    Job, PathNode, carries_answers, carries_calls, has_just_ended, obstacles, stage,
+};
 use faultline_picture::requests::Traffic;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
@@ -97,9 +99,13 @@ fn failure_claim(world: &RetryWorld, history: &History) -> Option<Claim> {
     }
 
     // The last requests of an outage fail after its repair, which would seem to be the cause.
-    let mut ends = world.ledger().faults().filter_map(|it| it.ended);
-    if obstacle.is_none() && ends.any(|it| world.now().since(it) <= config.deadline + WINDOW) {
+    if obstacle.is_none() && has_just_ended(world, config.deadline, |_| true) {
         return None;
+    }
+
+    let needed = call_time(world);
+    if obstacle.is_none() && Span::ZERO < config.timeout && config.timeout < needed {
+        return Some(claim!(timeout_too_short, timeout = config.timeout, needed));
     }
 
     let load = history.traffic.passage(world, &path).flow();
@@ -116,6 +122,13 @@ fn failure_claim(world: &RetryWorld, history: &History) -> Option<Claim> {
         Some(GiveUp::Deadline) => Some(claim!(time_spent, deadline = config.deadline)),
         None => obstacle.map(|obstacle| claim!(path_obstructed, obstacle)),
     }
+}
+
+/// Returns the average time that the links and the database take for a call of the client, if nothing has to wait.
+fn call_time(world: &RetryWorld) -> Span {
+    let config = world.config();
+    let hops = 2 * (u64::from(config.layers) + 1);
+    config.work_time + Span(config.latency.us() * hops)
 }
 
 fn has_recent_retry_success(world: &RetryWorld) -> bool {
@@ -165,6 +178,8 @@ pub fn fact(
         "as-printed" => world.config().is_printed().into(),
         "pause-is-over" => past_pause(world).is_some().into(),
         "attempts" => world.config().attempts.into(),
+        "call-timeout" => world.config().timeout.into(),
+        "call-time" => call_time(world).into(),
         "deadline" => world.config().deadline.into(),
         "all-calls" => flow.called.into(),
         "database-calls" => flow.total.reached.into(),

@@ -2,7 +2,7 @@
 
 use faultline_kit::headline::Obstacle;
 use faultline_kit::path::flow::Counts;
-use faultline_kit::path::{Arrivals, PathNode, obstacles, params, stage};
+use faultline_kit::path::{Arrivals, PathNode, has_just_ended, obstacles, params, stage};
 use faultline_picture::requests::Traffic;
 use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Service, Span, World, claim};
 
@@ -53,6 +53,8 @@ pub fn claims(
     let config = world.config();
     let is_bound_too_high = config.policy == SheddingPolicy::Bounded
         && u64::from(config.bound) * 1_000_000 > capacity.saturating_mul(config.user_timeout.us());
+    let is_bound_too_low =
+        !config.is_printed() && config.policy.is_bounded() && config.bound < threads(world);
     let is_in_time = || traffic.passage(world, &[CLIENT, SERVICE]).late_answers == 0;
     let claim = match () {
         () if load <= capacity && is_served => Some(claim!(within_capacity, load, capacity)),
@@ -60,6 +62,12 @@ pub fn claims(
             Some(claim!(backlog, load, capacity))
         }
         () if load <= capacity && (!failed || was_interrupted(world)) => None,
+        () if load <= capacity && last.refused > 0 && is_bound_too_low => {
+            Some(claim!(bound_too_low, bound = config.bound, threads = threads(world)))
+        }
+        () if load <= capacity && last.refused > 0 && rejects_only_bursts(world) => {
+            Some(claim!(rejected_in_burst, load, capacity))
+        }
         () if load <= capacity && last.refused > 0 => {
             Some(claim!(rejected_within_capacity, load, capacity))
         }
@@ -135,19 +143,33 @@ pub fn accepts_every_call(world: &ShedWorld) -> bool {
     let mut services = world.roster().all(SERVICE.letter()).iter().filter_map(|id| world.node(*id));
     !config.is_printed()
         && config.policy == SheddingPolicy::None
-        && config.throttle_multiplier().is_none()
-        && services
-            .all(|it| it.mech.admission.limit.current().is_none() && 2 * it.jobs.len() < room)
+        && !has_own_limit(world)
+        && services.all(|it| 2 * it.jobs.len() < room)
 }
 
 /// Returns whether a fault of a node or link has ended so recently that its timeouts still count.
 fn was_interrupted(world: &ShedWorld) -> bool {
-    // The counts cover up to 1.1 s.
-    let aftermath = world.config().user_timeout + Span::from_ms(1_100);
-    world
-        .ledger()
-        .faults_from(|it| !it.nodes().is_empty())
-        .any(|fault| fault.ended.is_some_and(|end| world.now().since(end) < aftermath))
+    has_just_ended(world, world.config().user_timeout, |it| !it.nodes().is_empty())
+}
+
+/// Returns whether requests arrive at random, and nothing but a full queue can have rejected them.
+fn rejects_only_bursts(world: &ShedWorld) -> bool {
+    let config = world.config();
+    config.arrivals == Arrivals::Poisson
+        && !has_own_limit(world)
+        && !has_just_ended(world, config.user_timeout, |_| true)
+}
+
+/// Returns whether throttling or an adaptive limit is on. Both remember an earlier overload.
+fn has_own_limit(world: &ShedWorld) -> bool {
+    let mut services = world.roster().all(SERVICE.letter()).iter().filter_map(|id| world.node(*id));
+    world.config().throttle_multiplier().is_some()
+        || services.any(|it| it.mech.admission.limit.current().is_some())
+}
+
+/// Returns the number of the service's threads that work.
+fn threads(world: &ShedWorld) -> u32 {
+    world.node(SERVICE).map_or(0, |it| it.health.threads(it.pools[0].room.threads))
 }
 
 fn is_all_work_wasted(world: &ShedWorld) -> bool {
@@ -165,10 +187,8 @@ pub fn fact(name: &str, world: &ShedWorld, last: Counts) -> Option<Fact> {
         "patience-us" => world.config().user_timeout.us().into(),
         "offered" => last.offered.into(),
         "capacity" => capacity(world).into(),
-        "threads" => {
-            let service = world.node(SERVICE)?;
-            service.health.threads(service.pools[0].room.threads).into()
-        }
+        "threads" => threads(world).into(),
+        "random-arrivals" => (world.config().arrivals == Arrivals::Poisson).into(),
         "accepts-all" => accepts_every_call(world).into(),
         "rejected" => last.refused.into(),
         "unserved" => last.bad.into(),

@@ -575,7 +575,7 @@ impl Caller {
                             caller = cx.me()
                         ));
                     }
-                    Decision::ProbesFailed => {
+                    Decision::ProbesFailed | Decision::ProbesSlow => {
                         fire!(cx, OpenBreaker::ProbesFailed, callee)
                     }
                     Decision::ProbesSucceeded => fire!(cx, CloseBreaker, callee),

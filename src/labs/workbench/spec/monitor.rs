@@ -121,7 +121,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
             failing,
             total,
             failed: failing > 0,
-            unmet_need: Some(msg!("not every node is both running and trusted")),
+            unmet_need: Some(msg!("a worker has stopped, and no recovery has begun")),
         }
     }
 

@@ -21,6 +21,7 @@ pub(super) fn service(scene: &Scene, count: &UserCount) -> Claim {
     match scene.service.failing {
         _ if scene.time == Time::ZERO => claim!(starting),
         _ if count.are_clients_stopped => claim!(no_requests),
+        1.. if count.is_unused_since_harm && scene.damage.is_none() => claim!(not_asked_again),
         failing @ 1.. if failing >= scene.service.total => claim!(none_served, audience),
         1.. => claim!(some_not_served, audience),
         0 if count.waiting > 0 => claim!(waiting),

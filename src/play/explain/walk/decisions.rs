@@ -8,6 +8,7 @@ use faultline_rulebook::sentences::{self, SentenceLine};
 use faultline_sim::decision::Decision;
 use faultline_sim::{NodeId, Span, StepIndex, Time};
 
+use super::INTERVAL;
 use super::firings::{Firing, Firings};
 use super::news::News;
 use super::requests::OpenRequests;
@@ -34,6 +35,7 @@ pub(super) struct Event {
 }
 
 /// The decisions of a run, up to the scanner's clock.
+#[derive(Default)]
 pub(super) struct Decisions {
     lines: Vec<SentenceLine<'static>>,
     requests: OpenRequests,
@@ -51,15 +53,7 @@ pub(super) struct Decisions {
 
 impl Decisions {
     pub fn new(lab: &Lab) -> Decisions {
-        Decisions {
-            lines: sentence_lines(lab),
-            requests: OpenRequests::default(),
-            firings: Firings::default(),
-            seen: BTreeSet::new(),
-            latest: BTreeMap::new(),
-            input_time: Time::ZERO,
-            outage: BTreeSet::new(),
-        }
+        Decisions { lines: sentence_lines(lab), ..Decisions::default() }
     }
 
     pub(crate) fn has_sentences(&self) -> bool {
@@ -131,7 +125,9 @@ impl Decisions {
             };
             has_news |= is_new;
 
-            let commands: Vec<_> = requests.into_iter().map(|it| it.command).collect();
+            let mut commands: Vec<_> = requests.into_iter().map(|it| it.command).collect();
+            commands.extend(command.clone().filter(|_| commands.is_empty()));
+            let is_earlier = |it: Time| self.input_time <= it && it + INTERVAL < mark.time;
             self.firings.push(Firing {
                 step: *step,
                 position,
@@ -140,12 +136,9 @@ impl Decisions {
                 rule: line.rule,
                 reason: line.name_of(decision.reason),
                 forms,
-                commands: if commands.is_empty() {
-                    command.iter().cloned().collect()
-                } else {
-                    commands
-                },
+                commands,
                 is_new,
+                repeats_change: mark.turning && previous_time.is_some_and(is_earlier),
             });
         }
         has_news

@@ -8,7 +8,7 @@ use faultline_kit::Lab;
 use faultline_kit::words::comma_list;
 use faultline_sim::language::{translate, translate_plural};
 use faultline_sim::stage::Priority;
-use faultline_sim::{Cause, Claim, Fact, NodeId, StepIndex, Time};
+use faultline_sim::{Cause, Claim, Fact, NodeId, StepIndex, Time, tr};
 
 use super::news::News;
 use super::{INTERVAL, Source};
@@ -32,6 +32,8 @@ pub(super) struct Firing {
     pub commands: Vec<Rc<str>>,
     /// Whether the firing is told for its own sake, and not only as a cause.
     pub is_new: bool,
+    /// Whether the node's state has changed, and the node has decided the same before, since the last action.
+    pub repeats_change: bool,
 }
 
 /// Firings in the order in which they happened.
@@ -98,9 +100,24 @@ impl Firings {
             !is_repeated
         });
 
+        // Prevents "The breaker closes. The breaker is open.": the first repeated change stands for all later ones.
+        // Case: breaker `a-breaker-that-flaps-is-told`.
+        let told: BTreeSet<_> = groups.iter().flat_map(|it| &it.members).copied().collect();
+        let mut skipped = self.ids(0).filter(|it| self[*it].repeats_change && !told.contains(it));
+        let mut remark = None;
+        if let Some(id) = skipped.next() {
+            let group = self.group(session, id, &Chosen::from([(id, None)]), &told);
+            let time = self[group.members[group.members.len() - 1]].time;
+            let text = CheckedHeadline::notice("more_changes", tr!("More such changes follow."));
+            remark = skipped
+                .any(|it| self[it].time > time)
+                .then(|| News::new(time, Source::Claim, text));
+            groups.push(group);
+        }
+
         // A sentence is true only once its last node has decided.
         groups.sort_by_key(|it| it.members.last().copied());
-        groups.iter().map(|it| self.sentence(session.lab(), it)).collect()
+        groups.iter().map(|it| self.sentence(session.lab(), it)).chain(remark).collect()
     }
 
     /// Returns these firings, and those in the steps that led to them.

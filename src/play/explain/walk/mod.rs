@@ -82,7 +82,7 @@ pub struct Topic {
     /// Why the sentence is told.
     pub source: Source,
     /// The name of the rule or the claim, or `say`, `action`, `harmed`, `served_again`, `keeps_happening`,
-    /// `failed_repeatedly` or `nothing_new`.
+    /// `more_changes` or `nothing_new`.
     pub id: &'static str,
     /// The rule's reason, if the sentence belongs only to some reasons.
     pub reason: Option<&'static str>,
@@ -151,7 +151,7 @@ impl Moments {
         self.scan.take_if(|(known, scanner)| {
             *known != run || !(scanner.start..=scanner.clock()).contains(&start)
         });
-        &mut self.scan.get_or_insert_with(|| (run, Scanner::new(session, start, None))).1
+        &mut self.scan.get_or_insert_with(|| (run, Scanner::new(session, start, None, true))).1
     }
 }
 
@@ -160,14 +160,14 @@ pub fn walk(session: &Session, end: Time) -> Vec<Moment> {
     let mut lines = session.followed().into_iter().flat_map(|script| &script.lines);
     let stops = lines.any(|line| line.act == crate::script::Action::Stop);
 
-    let mut scanner = Scanner::new(session, Time::ZERO, stops.then_some(end));
+    let mut scanner = Scanner::new(session, Time::ZERO, stops.then_some(end), true);
     scanner.scan(end, |_| false);
     scanner.found
 }
 
 /// Returns what happens from the playhead up to `end`, without the script's captions and without an outcome.
 pub fn events(session: &Session, end: Time) -> Vec<Moment> {
-    let mut scanner = Scanner::with_captions(session, session.clock(), Some(end), false);
+    let mut scanner = Scanner::new(session, session.clock(), Some(end), false);
     scanner.scan(end, |_| false);
     scanner.found.retain(|it| it.source != Source::Outcome);
     scanner.found

@@ -25,15 +25,11 @@ impl News {
     }
 }
 
-pub(super) fn word_count(text: &str) -> usize {
-    text.split_whitespace().count()
-}
-
 impl Moment {
     /// Returns the number of words to read. Two ideographs count as one.
     pub fn word_count(&self) -> usize {
         let text = self.headline.claim();
-        word_count(text) + text.chars().filter(|it| is_ideographic(*it)).count() / 2
+        text.split_whitespace().count() + text.chars().filter(|it| is_ideographic(*it)).count() / 2
     }
 
     /// Returns only the decisions that the nodes have made from this step on, if there are any.

@@ -7,11 +7,8 @@ use crate::Session;
 use crate::explain::headline::CheckedHeadline;
 use crate::explain::names::words::format_span;
 
-/// The number of separate failures since an action from which a calm outcome mentions them.
-const REPEATED_FAILURES_MIN: usize = 3;
-
-/// Returns the outcome of the action at `start`, which is due at `time`. The run has been played up to `until` without any more news.
-pub(super) fn after_news(session: &Session, start: Time, time: Time, until: Time) -> Moment {
+/// Returns the outcome that is due at `time`. The run has been played up to `until` without any more news.
+pub(super) fn after_news(session: &Session, time: Time, until: Time) -> Moment {
     let returns = failures_between(session, time, until);
     let is_failing = session.run_at_time(time).service().failed;
 
@@ -19,17 +16,7 @@ pub(super) fn after_news(session: &Session, start: Time, time: Time, until: Time
     // Case: bully `elections-that-never-end-are-the-outcome`.
     let time = returns.first().filter(|_| !is_failing).map_or(time, |it| *it);
     let outcome = state(session, time);
-    if returns.last().is_some_and(|it| *it > time) {
-        return keeps_happening(outcome);
-    }
-
-    // Prevents a calm ending when the script stops in a lull. Case: raft `a-script-that-stops-in-a-lull-counts-the-failures`.
-    let count = failures_between(session, start, time).len();
-    if count >= REPEATED_FAILURES_MIN && returns.is_empty() && !is_failing {
-        let text = tr!("The system has failed {count} times since the last action.");
-        return with_remark(outcome, "failed_repeatedly", &text);
-    }
-    outcome
+    if returns.last().is_some_and(|it| *it > time) { keeps_happening(outcome) } else { outcome }
 }
 
 /// Returns the moment for a *Step* that has found nothing to tell between `start` and `end`.

@@ -43,6 +43,8 @@ struct SinceAction {
     inputs: Vec<Recorded>,
     /// The id of the headline at the latest check.
     headline: &'static str,
+    /// A grave claim, if it held at the latest check, but that instant had other news.
+    untold_point: Option<News>,
     /// The ids of the claims and of the facts about users.
     ids: BTreeSet<&'static str>,
     /// The rules of each notable change, in a lab without sentences.
@@ -50,16 +52,7 @@ struct SinceAction {
 }
 
 impl Scanner {
-    pub fn new(session: &Session, start: Time, end: Option<Time>) -> Scanner {
-        Scanner::with_captions(session, start, end, true)
-    }
-
-    pub(crate) fn with_captions(
-        session: &Session,
-        start: Time,
-        end: Option<Time>,
-        tells_captions: bool,
-    ) -> Scanner {
+    pub fn new(session: &Session, start: Time, end: Option<Time>, tells_captions: bool) -> Scanner {
         let mut scanner = Scanner {
             copy: session.copy(),
             tells_captions,
@@ -176,10 +169,12 @@ impl Scanner {
         }
 
         let is_tick = time.0.is_multiple_of(INTERVAL.us());
-        if inputs.is_empty() && (is_tick || has_decision) {
+        if !inputs.is_empty() {
+            self.check_claim(&self.copy.run().outline(), Some(Source::Action));
+        } else if is_tick || has_decision {
             let scene = self.copy.run().outline();
             self.check_users(&scene, None);
-            self.check_claim(&scene, has_decision);
+            self.check_claim(&scene, has_decision.then_some(Source::Decision));
         }
         if is_tick {
             self.finish_if_quiet();
@@ -279,13 +274,29 @@ impl Scanner {
         }
     }
 
-    /// Tells a claim of the lab when it first holds.
-    fn check_claim(&mut self, scene: &Scene, has_decision: bool) {
+    /// Tells a claim of the lab when it first holds. `beside` is the source of the instant's other news, if any.
+    fn check_claim(&mut self, scene: &Scene, beside: Option<Source>) {
         let headline = CheckedHeadline::wordless(self.copy.lab(), self.copy.run(), scene);
+        let news = |scanner: &Scanner, time| {
+            let headline = CheckedHeadline::state(scanner.copy.lab(), scanner.copy.run(), scene);
+            News::new(time, Source::Claim, headline)
+        };
+
+        // A grave claim, such as two leaders, gets a moment of its own: at the next check, or else while it lasted.
+        // Cases: raft `two-leaders-are-named-during-the-split`, bully `two-leaders-after-a-pause`.
+        if let Some(point) = self.since_action.untold_point.take()
+            && point.topic.id != headline.id
+            && point.time < scene.time
+            && self.since_action.ids.insert(point.topic.id)
+        {
+            self.add(point);
+        }
         let is_point = headline.priority == Priority::Point;
-        if has_decision && is_point {
-            // The lab's main point, such as two leaders, gets a moment of its own at the next check.
-            // Case: raft `two-leaders-are-named-during-the-split`.
+        if beside == Some(Source::Action) || beside.is_some() && is_point {
+            let time = Time(scene.time.0 + 1);
+            let is_new = self.since_action.headline != headline.id && headline.is_labs_own();
+            let is_told = is_new && headline.priority >= Priority::Failing;
+            self.since_action.untold_point = is_told.then(|| news(self, time));
             return;
         }
 
@@ -296,9 +307,8 @@ impl Scanner {
 
         // Prevents "n3 wins the election. n3 is the new leader.", because the decision has brought the claim about.
         // Case: raft `a-claim-does-not-repeat-its-decision`.
-        if is_new && !has_decision {
-            let headline = CheckedHeadline::state(self.copy.lab(), self.copy.run(), scene);
-            self.add(News::new(scene.time, Source::Claim, headline));
+        if is_new && beside.is_none() {
+            self.add(news(self, scene.time));
         }
     }
 
@@ -339,7 +349,7 @@ impl Scanner {
         let until = next_action.map_or(self.clock(), |action| Time(action.0.saturating_sub(1)));
         let time = self.clock().min(last + OUTCOME_DELAY);
         if last < time && time <= until {
-            let outcome = outcome::after_news(&self.copy, self.since_action.time, time, until);
+            let outcome = outcome::after_news(&self.copy, time, until);
 
             // Prevents "n4 is the new leader" as the last claim, and again as the outcome.
             // Case: raft `the-outcome-does-not-repeat-a-claim`.
