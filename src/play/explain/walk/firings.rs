@@ -109,9 +109,8 @@ impl Firings {
             let group = self.group(session, id, &Chosen::from([(id, None)]), &told);
             let time = self[group.members[group.members.len() - 1]].time;
             let text = CheckedHeadline::notice("more_changes", tr!("More such changes follow."));
-            remark = skipped
-                .any(|it| self[it].time > time)
-                .then(|| News::new(time, Source::Claim, text));
+            let has_more = skipped.any(|it| self[it].time > time);
+            remark = has_more.then(|| News::new(time, Source::Claim, text));
             groups.push(group);
         }
 

@@ -26,10 +26,8 @@ pub(super) fn without_news(session: &Session, start: Time, end: Time) -> Moment 
         [.., last] => keeps_happening(state(session, last)),
         [] if start == end => state(session, end),
         [] => {
-            let text = tr!(
-                "No new kind of event has happened in the last {time}.",
-                time = format_span(end.since(start))
-            );
+            let time = format_span(end.since(start));
+            let text = tr!("No new kind of event has happened in the last {time}.");
             with_remark(state(session, end), "nothing_new", &text)
         }
     }

@@ -284,14 +284,13 @@ impl Scanner {
 
         // A grave claim, such as two leaders, gets a moment of its own: at the next check, or else while it lasted.
         // Cases: raft `two-leaders-are-named-during-the-split`, bully `two-leaders-after-a-pause`.
-        if let Some(point) = self.since_action.untold_point.take()
-            && point.topic.id != headline.id
-            && point.time < scene.time
-            && self.since_action.ids.insert(point.topic.id)
-        {
+        let has_ended = |it: &mut News| it.topic.id != headline.id && it.time < scene.time;
+        let ended = self.since_action.untold_point.take_if(has_ended);
+        if let Some(point) = ended.filter(|it| self.since_action.ids.insert(it.topic.id)) {
             self.add(point);
         }
-        let is_point = headline.priority == Priority::Point;
+        let is_point =
+            headline.priority == Priority::Point || self.since_action.untold_point.is_some();
         if beside == Some(Source::Action) || beside.is_some() && is_point {
             let time = Time(scene.time.0 + 1);
             let is_new = self.since_action.headline != headline.id && headline.is_labs_own();
