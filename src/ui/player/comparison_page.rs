@@ -24,8 +24,9 @@ impl Player {
         let count = self.views.len();
         let is_phone = self.window_state.layout == Layout::Phone;
         let runs = self.controller.runs();
-        let has_tables =
-            self.panels.is_side_panel_open || !runs.is_replay() && runs.question().is_none();
+        let is_what_if = runs.is_replay()
+            || runs.question().is_some() && comparison_state.request.story.is_none();
+        let has_tables = self.panels.is_side_panel_open || !is_what_if;
         let is_shown =
             |side: &usize| !self.has_switch() || *side == self.controller.selection().selected_run;
 

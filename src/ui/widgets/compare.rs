@@ -6,7 +6,6 @@ use faultline_kit::words::capitalized;
 use faultline_kit::{Param, Setup, Variant, VariantKind, Witness};
 use faultline_play::explain::names::labels::keyword_in_words;
 use faultline_play::script::values;
-use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
@@ -65,10 +64,7 @@ pub fn ChangeSettings(ChangeSettingsProps { setup, dispatch }: &ChangeSettingsPr
         <p>{ tr!("Your actions are replayed with these settings, beside your own run.") }</p>
         <div class="compare-settings">
             for param in lab.params.iter().filter(|it| !it.is_network_switch()) {
-                <div
-                    title={AuthorText::new(translate(param.meaning)).to_plain()}
-                    data-changed={(draft.param(param.name) != setup.param(param.name)).to_string()}
-                >
+                <div data-changed={(draft.param(param.name) != setup.param(param.name)).to_string()}>
                     <Setting {lab} params={vec![(param, draft.param(param.name))]} onchange={onchange.clone()} />
                 </div>
             }
