@@ -269,7 +269,7 @@ impl Student {
 
     fn measure_bully_raft_comparison(&self) {
         self.open("#/compare/bully-raft");
-        self.activate_control("Measure the course’s table");
+        self.activate_control("Measure it");
         self.wait_for_text("The course says fast versus moderate, but the runs measure");
     }
 

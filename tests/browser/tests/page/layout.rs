@@ -168,7 +168,7 @@ fn play_lab_and_lesson(browser: Browser) {
     if page.has_control("Play") {
         page.click("Play");
     }
-    page.wait_for_text("Three. An entry is safe");
+    page.wait_for_text("Three. A leader's new entry is safe");
     page.click("Next");
     page.wait_for_text("Two sides");
 }

@@ -50,7 +50,7 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     );
     activate_by_keyboard(&page, "Show me how");
     activate_by_keyboard(&page, "Play");
-    page.wait_for_text("Three. An entry is safe");
+    page.wait_for_text("Three. A leader's new entry is safe");
     activate_by_keyboard(&page, "Next");
 
     page.wait_for_text("Two sides");
@@ -163,7 +163,7 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.wait_until("the wall", "document.documentElement.dataset.theme === 'projector'");
     // The first press shows the task's solution, and the second shows the next question.
     page.press_key("PageDown");
-    page.wait_for_text("Three. An entry is safe");
+    page.wait_for_text("Three. A leader's new entry is safe");
     page.press_key("ArrowRight");
     page.wait_for_text("Which is it? Raise your hands.");
     let hands = "[...document.querySelectorAll('.hands input')].map(input => input.value).join()";
