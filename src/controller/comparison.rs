@@ -268,7 +268,7 @@ impl Controller {
     }
 
     /// Returns to the lab, if there is one. Actions taken in the comparison are applied to the lab's run, unless the
-    /// comparison played a prepared scenario. The lab's own run also keeps the playhead, and goes on playing.
+    /// comparison played a prepared scenario. The lab's own run also keeps the playhead, and continues to play.
     fn close_comparison(&mut self) {
         let Some(lab) = self.suspended_lab.take() else { return };
         let Some(comparison) = self.comparison.take() else { return };

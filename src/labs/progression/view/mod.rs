@@ -23,7 +23,7 @@ use crate::protocol::website::THREAD_COUNT;
 use crate::spec::history::ServiceHistory;
 use crate::spec::{blocked_thread_count, people, service};
 
-/// A timeout of this length or more frees no thread in time to help anybody, and is not drawn.
+/// The default timeout, which is too long to free threads during an outage. Only a shorter one is drawn.
 const LONG_TIMEOUT: Span = Span::from_secs(30);
 
 /// How far the most advanced fault has progressed through the stages: present, activated, error, failure.
