@@ -12,6 +12,7 @@ use std::rc::Rc;
 use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, SharedVec, Step, StepIndex, Time};
 
+use super::leadership::Leadership;
 use super::marks::{Mark, Marks};
 
 /// Maximum number of keyframes. A run of 100,000 steps has a keyframe every 512 steps.
@@ -73,6 +74,7 @@ pub(crate) struct History {
     setup: Rc<Setup>,
     inputs: SharedVec<Recorded>,
     marks: Marks,
+    pub leadership: Leadership,
     keyframes: Vec<Keyframe>,
     keyframe_interval: StepIndex,
     /// Snapshot of the run's end, saved while the session is at an earlier position.
@@ -119,6 +121,7 @@ impl History {
             setup: Rc::new(setup),
             inputs: SharedVec::default(),
             marks: Marks::default(),
+            leadership: Leadership::default(),
             keyframes: vec![start],
             keyframe_interval: INITIAL_KEYFRAME_INTERVAL,
             tip: None,
@@ -211,6 +214,7 @@ impl History {
             self.inputs.push(input);
         }
         self.marks.push(Mark::of(&step));
+        self.leadership.observe(&step, run);
         self.end = step.time;
         self.remember(step);
         self.tip = None;
@@ -230,10 +234,18 @@ impl History {
         }
     }
 
+    /// Attributes each input to the line with its index, in a script that has one line for each.
+    pub(crate) fn attribute_inputs_to_lines(&mut self) {
+        for (line, input) in std::mem::take(&mut self.inputs).iter().enumerate() {
+            self.inputs.push(Recorded { line: Some(line), joined: false, ..input.clone() });
+        }
+    }
+
     /// Saves `run` as the snapshot of the history's end, provided that `run` is positioned at that end. Called before
     /// seeking elsewhere.
     pub(crate) fn save_tip(&mut self, run: Box<dyn Run>) {
-        if run.next_step() == self.len() {
+        let is_latest = self.tip.as_ref().is_none_or(|tip| tip.now() <= run.now());
+        if run.next_step() == self.len() && is_latest {
             self.tip = Some(Rc::from(run));
         }
     }
@@ -276,6 +288,7 @@ impl History {
     pub fn fork(&self, position: StepIndex, time: Time) -> History {
         let mut fork = self.clone();
         fork.marks = self.marks.truncated_to(position);
+        fork.leadership.truncate(position);
         let kept = self.inputs.partition_point(|recorded| recorded.step < position);
         fork.inputs.truncate(kept);
         fork.keyframes.retain(|keyframe| keyframe.position <= position);

@@ -15,6 +15,7 @@ pub(crate) mod finder;
 mod generalize;
 mod guided;
 pub(crate) mod history;
+pub(crate) mod leadership;
 pub(crate) mod marks;
 mod moves;
 mod origins;
@@ -44,6 +45,7 @@ use crate::script::progress::ScriptProgress;
 use crate::script::run as runner;
 use crate::script::runner::{Problem, ProblemKind};
 use crate::session::history::{History, Recorded};
+use crate::session::leadership::Leadership;
 use crate::session::marks::Marks;
 
 pub use action_filter::ActionFilter;
@@ -56,7 +58,7 @@ pub use outcome::{
 };
 pub use pacing::{Rhythm, Segment};
 pub(crate) use recast::Recast;
-pub use replay::PastActions;
+pub use replay::{KnownRun, PastActions};
 pub(crate) use replay::Replay;
 pub(crate) use runs::recording_line;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
@@ -397,6 +399,17 @@ impl Session {
     pub(crate) fn replayed_step(&self, step: StepIndex) -> (Box<Step>, Box<dyn Run>) {
         let mut run = self.history().run_at(step, self.marks().time_at(step + 1));
         (self.history().replay(run.as_mut()), run)
+    }
+
+    /// Returns the run as far as it has been computed.
+    pub(crate) fn run_at_end(&self) -> &dyn Run {
+        let is_later = |tip: &&dyn Run| (tip.next_step(), tip.now()) > self.current_position();
+        self.history().tip().filter(is_later).unwrap_or(self.run())
+    }
+
+    /// Returns the leaders and violations of all computed steps.
+    pub(crate) fn leadership(&self) -> &Leadership {
+        &self.history().leadership
     }
 
     /// Returns the input that a step applied, if any.

@@ -1,6 +1,7 @@
 //! Plays a run's actions again, at the same times, with another setup.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use faultline_kit::Setup;
 use faultline_sim::{Input, NodeId, StepIndex, Time, tr};
@@ -9,7 +10,9 @@ use super::history::Recorded;
 use super::recast::{Cast, LEADER, Recast};
 use super::runs::recording_line;
 use super::{EditResult, REPLAY_MAX, RejectedAction, STEPS_MAX, ScheduledAction, Session};
-use crate::script::{Action, Line, Script, Trigger};
+use crate::script::progress::ScriptProgress;
+use crate::script::run::{Recording, process_next_due};
+use crate::script::{Action, Line, Script, TIME_MAX, Trigger};
 
 /// An action of the earlier run.
 #[derive(Clone, PartialEq)]
@@ -58,6 +61,41 @@ impl PastActions {
 
 fn sets(input: &Input, names: &[&str]) -> bool {
     matches!(input, Input::Set(name, _) if names.contains(&name.as_str()))
+}
+
+/// A run that has been computed, and that another session can show without computing it again.
+#[derive(Clone)]
+pub struct KnownRun(Rc<Session>);
+
+impl PartialEq for KnownRun {
+    fn eq(&self, other: &KnownRun) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl KnownRun {
+    pub(crate) fn new(session: Session) -> KnownRun {
+        KnownRun(Rc::new(session))
+    }
+
+    /// Returns the session that following the run's [exact script](Session::script_until) would give, at its start.
+    pub(crate) fn session(&self) -> Session {
+        let source = &*self.0;
+        let start = source.history().run_at(0, Time::ZERO);
+        let mut progress = ScriptProgress::new(source.script_until(source.end().1), &*start);
+        for input in source.inputs() {
+            let mut run = source.run_before(input);
+            process_next_due(&mut *run, Some(&mut progress.runner), TIME_MAX, Recording::Off);
+            progress.record_state(&*run);
+        }
+
+        let mut session = Session::from_started_run(source.setup().clone(), start, Some(progress));
+        let history = session.history_mut();
+        history.clone_from(source.history());
+        history.attribute_inputs_to_lines();
+        history.save_tip(source.run.snapshot());
+        session
+    }
 }
 
 /// A replay that is under way.

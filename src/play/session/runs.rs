@@ -155,8 +155,7 @@ impl Session {
 
     /// Returns the exact script of the current run, up to the end of its computed part.
     pub fn script(&self) -> Script {
-        let tip = if !self.is_at_end() { self.history().tip() } else { None };
-        self.recording_script(tip.unwrap_or(self.run.as_ref()), self.end().1)
+        self.recording_script(self.run_at_end(), self.end().1)
     }
 
     /// Returns the exact script of the current run, up to the playback position.

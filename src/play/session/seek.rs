@@ -107,15 +107,6 @@ impl Session {
         self.step_forward_until(until, max_steps, |_| SeekControl::Continue)
     }
 
-    /// Processes all events up to `time`, and passes the outline of each to `observe`.
-    pub(crate) fn play_observing(&mut self, time: Time, mut observe: impl FnMut(&Step)) -> Halt {
-        let observe = |step: &Step| {
-            observe(step);
-            SeekControl::Continue
-        };
-        self.step_forward_until(time, STEPS_PER_MOVE_MAX, observe).halt
-    }
-
     /// Plays until the followed script stops or has no lines left, running at most `max_steps` steps.
     pub fn follow_script(&mut self, max_steps: u64) -> MoveResult {
         let from = self.current_position();

@@ -135,13 +135,17 @@ impl Component for Player {
 
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
         self.note_focus(&msg);
+        let is_slice = matches!(msg, Msg::Comparison(ComparisonMsg::RunTimeSlice));
         // A late message may come from a run of a comparison that has closed.
         if side < self.views.len() {
             self.handle(side, msg);
         }
 
         let redraw = std::mem::replace(&mut self.redraw, Redraw::Nothing);
-        self.update_view_data(redraw);
+        // While runs are prepared, only the progress bar moves. Drawing the pictures would take a third of the time.
+        if !(is_slice && self.controller.is_preparing()) {
+            self.update_view_data(redraw);
+        }
         redraw != Redraw::Nothing
     }
 

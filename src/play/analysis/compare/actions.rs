@@ -1,9 +1,9 @@
 //! Applies an action to all compared runs at once.
 
 use crate::session::Recast;
-use crate::{RunId, STEPS_PER_MOVE_MAX, ScheduledAction, Session};
+use crate::{STEPS_PER_MOVE_MAX, ScheduledAction, Session};
 use faultline_sim::view::Envelope;
-use faultline_sim::{Input, InputError, StepIndex, Time, tr};
+use faultline_sim::{Input, InputError, StepIndex, tr};
 
 use super::{Kind, Runs, Side, Skipped};
 
@@ -142,8 +142,6 @@ type Targeted = (Input, Option<Envelope>);
 impl Side {
     /// Applies the valid inputs of an action. Returns a description of the result, and the indices of the others.
     fn act(&mut self, inputs: &[Targeted]) -> (Result<String, InputError>, Vec<usize>) {
-        let run = self.session.run_id();
-        let fork_point = (self.session.position(), self.session.clock());
         let mut sentences = Vec::new();
         let mut refused = None;
         let mut rejected = Vec::new();
@@ -171,27 +169,6 @@ impl Side {
         {
             return (Err(why), rejected);
         }
-
-        self.switch_track(run, fork_point);
-        if self.track.position() > 0 {
-            self.track.sample(&self.session);
-            self.track.extend(&self.session);
-        }
         (Ok(sentences.join(" ")), rejected)
-    }
-
-    /// Switches to the outcome history (track) of the session's current run, after an action, an undo or a redo at
-    /// `fork_point`. The old track is stored under `previous_run`. If the current run has no track yet, that run gets a
-    /// copy of the old track up to `fork_point`.
-    pub(super) fn switch_track(&mut self, previous_run: RunId, fork_point: (StepIndex, Time)) {
-        let current = self.session.run_id();
-        let track = match self.other_tracks.iter().position(|(run, _)| *run == current) {
-            Some(index) => self.other_tracks.swap_remove(index).1,
-            None => self.track.fork_at(fork_point),
-        };
-        self.other_tracks.push((previous_run, std::mem::replace(&mut self.track, track)));
-        let stored = self.session.runs();
-        self.other_tracks
-            .retain(|(run, _)| *run != current && stored.iter().any(|it| it.id == *run));
     }
 }

@@ -3,7 +3,18 @@
 use crate::explain::names::words::format_clock;
 use faultline_sim::{Cause, Change, Held, NodeId, Step, StepIndex, Time, tr, trn};
 
-use super::{Outcome, Runs, Side};
+use super::{Runs, Side};
+
+/// A summary of a run's state at one point in time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Outcome {
+    /// Number of running nodes that consider themselves the leader.
+    pub leaders: u32,
+    /// Whether the service is failing.
+    pub failed: bool,
+    /// Number of invariant violations so far.
+    pub broken: u32,
+}
 
 /// The first step that differs between two runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -70,18 +81,36 @@ impl Outcome {
     }
 }
 
+impl Side {
+    pub(super) fn outcome_at(&self, time: Time) -> Outcome {
+        let run = self.session.run_at_end();
+        let failures = run.failures();
+        let begun = failures.partition_point(|(start, _)| *start <= time);
+        let is_lasting = begun == failures.len() && run.service().failed;
+        let failed = failures[..begun].last().is_some_and(|(_, end)| time < *end || is_lasting);
+
+        let sample = self.session.leadership().at(time);
+        Outcome { leaders: sample.leaders, broken: sample.broken, failed }
+    }
+
+    /// Returns the times at which the outcome may have changed, in no order.
+    fn change_times(&self) -> impl Iterator<Item = Time> {
+        let failures = self.session.run_at_end().failures().iter();
+        self.session.leadership().change_times().chain(failures.flat_map(|it| [it.0, it.1]))
+    }
+}
+
 impl Runs {
     /// Returns the first recorded time at which the runs' outcomes differ. Runs start up at different speeds, so a
     /// divergence before the first action is reported only if the runs do not diverge after that action.
     pub fn first_divergence(&self) -> Option<Divergence> {
-        let tracks = || self.sides().iter().map(|side| &side.track);
-        let known = tracks().map(|it| it.computed_until()).min()?;
-        let mut times: Vec<Time> = tracks().flat_map(|it| it.change_times()).collect();
+        let known = self.sides.iter().map(Side::computed_until).min()?;
+        let mut times: Vec<Time> = self.sides.iter().flat_map(Side::change_times).collect();
         times.retain(|time| *time <= known);
         times.sort();
 
         let divergence = |time: &Time| {
-            let outcomes: Vec<Outcome> = tracks().map(|it| it.outcome_at(*time)).collect();
+            let outcomes: Vec<Outcome> = self.sides.iter().map(|it| it.outcome_at(*time)).collect();
             let differs = outcomes.iter().any(|it| *it != outcomes[0]);
             differs.then_some(Divergence { time: *time, outcomes })
         };
@@ -126,7 +155,7 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
     // A run that has not been computed up to this time may still produce the same step, so there is no difference to
     // report yet.
     let known =
-        |own: Option<Time>, side: &Side| own.is_some() || side.track.computed_until() > time;
+        |own: Option<Time>, side: &Side| own.is_some() || side.computed_until() > time;
     if !known(times[0], first) || !known(times[1], other) {
         return None;
     }

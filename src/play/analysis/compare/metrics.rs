@@ -3,6 +3,7 @@
 use crate::explain::headline::state_without_requests;
 use crate::explain::names::labels::{fault_label, keyword_in_words, labelled, metric_label};
 use crate::explain::names::words::{format_clock, format_span};
+use crate::session::leadership::Tally;
 use faultline_kit::Lab;
 use faultline_kit::jobs::WRITES_LOST_METRIC;
 use faultline_kit::words::without_full_stop;
@@ -10,7 +11,6 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Scene, Service, Span, Violation, msg, tr, trn};
 
-use super::track::Tally;
 use super::{Kind, Runs, Side};
 
 /// Cell text for a metric that does not apply to a run. It is translated where it is shown.
@@ -70,7 +70,7 @@ impl Runs {
     fn figures_named(&self, name_of: fn(&Lab, &Metric) -> &'static str) -> Vec<Figure> {
         let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
         let key = |figure| Figure { main: true, ..figure };
-        let tally = |side: &Side| side.track.tally_at(side.session.clock());
+        let tally = |side: &Side| side.session.leadership().tally_at(side.session.clock());
         let tallies: Vec<Tally> = self.sides().iter().map(tally).collect();
         let counted = |name: &str, means: &str, unit: MetricUnit, of: fn(&Tally) -> u64| {
             numeric_row(name, means, unit, tallies.iter().map(|tally| Some(of(tally))).collect())

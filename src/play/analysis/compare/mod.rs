@@ -16,7 +16,6 @@ mod question;
 mod request;
 mod score;
 mod table;
-mod track;
 mod undo;
 mod what_if;
 
@@ -24,23 +23,21 @@ use crate::analysis::compare::pairs::Pair;
 use faultline_sim::{NodeId, SharedSort, Span, StepIndex, Time, tr};
 
 use crate::script::{Line, Script, TIME_MAX, Trigger};
-use crate::{ActionFilter, CHANGE_MAX, Halt, RunId, STEPS_MAX, Session};
+use crate::{ActionFilter, CHANGE_MAX, Halt, STEPS_MAX, Session};
 
 pub use actions::ActionResults;
 pub use designs::DesignBaseline;
-pub use difference::{Difference, Divergence};
+pub use difference::{Difference, Divergence, Outcome};
 pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
 pub use playback::Move;
 pub use question::{Change, Question, QuestionSide};
 pub use request::{Request, story_for};
 pub use score::{Quantity, Score, ScoreRow};
 pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
-pub use track::Outcome;
 pub use undo::Reversal;
 pub use what_if::Skipped;
 
 use score::Baseline;
-use track::OutcomeHistory;
 use what_if::Rehearsal;
 
 /// Maximum number of runs in a comparison.
@@ -105,11 +102,6 @@ pub struct Side {
     /// Short description, from [`SideSetup::what`].
     pub what: String,
     session: Session,
-    /// The history of the current run's outcome and counters. Recording starts with the first [`Runs::seek`], so
-    /// there is no cost if only one run is played.
-    track: OutcomeHistory,
-    /// The outcome histories of the session's other runs, to which undo and redo may return.
-    other_tracks: Vec<(RunId, OutcomeHistory)>,
     /// Number of initial steps known to match the first side.
     matching_steps: StepIndex,
     first_difference: Option<Difference>,
@@ -139,6 +131,9 @@ impl Runs {
             skipped: request.skipped.clone(),
             ..Runs::new(request.kind, &request.parts)?
         };
+        if let Some(run) = &request.known_run {
+            runs.sides[0].session = run.session();
+        }
         runs.name_sides();
         Ok(runs)
     }
@@ -228,11 +223,12 @@ impl Runs {
     pub fn progress(&self, request: &Request) -> Option<f64> {
         let end = request.at?.0.max(1) as f64;
         let rehearsals = self.rehearsals.iter().map(Rehearsal::clock);
-        let clocks = rehearsals.chain(self.sides.iter().map(|it| it.track.computed_until()));
+        let known = usize::from(request.known_run.is_some());
+        let clocks = rehearsals.chain(self.sides[known..].iter().map(Side::computed_until));
 
         let finished = request.replays.len() - self.rehearsals.len();
         let done = clocks.map(|it| (it.0 as f64 / end).min(1.0)).sum::<f64>() + finished as f64;
-        Some(done / (self.sides.len() + request.replays.len()) as f64)
+        Some(done / (self.sides.len() - known + request.replays.len()) as f64)
     }
 
     /// Returns the time of the first action in any run.
@@ -371,8 +367,6 @@ impl Side {
             name,
             what,
             session,
-            track: OutcomeHistory::default(),
-            other_tracks: Vec::new(),
             matching_steps: 0,
             first_difference: None,
         }
@@ -385,7 +379,11 @@ impl Side {
 
     /// Returns the run's outcome at the current time.
     pub fn outcome(&self) -> Outcome {
-        self.track.outcome_at(self.session.clock())
+        self.outcome_at(self.session.clock())
+    }
+
+    fn computed_until(&self) -> Time {
+        self.session.end().1
     }
 
     /// Returns the first step that differs from the first side, if one has been found.
@@ -418,9 +416,9 @@ impl Side {
         self.session.end().1.min(PRECOMPUTE_TIME_MAX)
     }
 
-    /// Advances the run to `time` and records new steps in the track. Returns false if the step budget `left` ran out.
+    /// Advances the run to `time`. Returns false if the step budget `left` ran out.
     fn advance(&mut self, time: Time, left: &mut u64) -> bool {
-        if time < self.track.computed_until() {
+        if time < self.computed_until() {
             self.session.seek_time(time);
             return true;
         }
@@ -430,35 +428,23 @@ impl Side {
         if has_arrived && self.session.position() < STEPS_MAX {
             // A request's deadline may pass after the last step, which changes the outcome without any step.
             self.session.seek_time(time);
-            self.track.extend(&self.session);
         }
         has_arrived
     }
 
     /// Processes the new events up to `time`, or until `is_done`. Returns false if the step budget `left` ran out.
     fn advance_until(&mut self, time: Time, left: &mut u64, is_done: fn(&Side) -> bool) -> bool {
-        if self.session.clock() < self.track.computed_until() {
-            self.session.seek_time(self.track.computed_until());
-        }
-        // An action can schedule events for the current instant, which the seek above has processed.
-        if self.session.position() > self.track.position() {
-            self.track.sample(&self.session);
+        if self.session.clock() < self.computed_until() {
+            self.session.seek_time(self.computed_until());
         }
 
         let next =
             |side: &Side| side.session.next_at().filter(|due| *due <= time && !is_done(side));
         while let Some(due) = next(self).filter(|_| *left > 0) {
             let before = self.session.position();
-            let mut may_have_changed = false;
-            self.session.play_observing(due, |step| may_have_changed |= track::may_change(step));
-
+            self.session.play_through(due);
             *left = left.saturating_sub((self.session.position() - before).max(1));
-            if may_have_changed {
-                self.track.sample(&self.session);
-            }
         }
-
-        self.track.extend(&self.session);
         next(self).is_none()
     }
 

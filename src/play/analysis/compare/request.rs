@@ -19,7 +19,7 @@
 use crate::analysis::compare::pairs::{PAIRS, Pair, Story, find_pair};
 use crate::explain::names::labels::keyword_label;
 use crate::script::{change_setup, choose, no_scenario, read_with, values};
-use crate::session::PastActions;
+use crate::session::{KnownRun, PastActions};
 use crate::share::embed::Embed;
 use crate::share::link::{Arrival, CUT, Playhead, seal, unseal};
 use crate::{Halt, REPLAY_MAX, RunId, Script, Session};
@@ -67,6 +67,8 @@ pub struct Request {
     pub question: Option<Question>,
     /// The sides that replay the actions of another run, instead of following their scripts.
     pub replays: Vec<(usize, PastActions)>,
+    /// The run of the first side, if it has been computed already.
+    pub known_run: Option<KnownRun>,
     /// The actions that the scripts lack, because a side could not take them.
     pub skipped: Vec<Skipped>,
 }
@@ -84,6 +86,7 @@ impl Request {
             address: Default::default(),
             question: None,
             replays: Vec::new(),
+            known_run: None,
             skipped: Vec::new(),
         }
     }

@@ -85,7 +85,7 @@ impl Quantity {
                 return Some(Reading { total: time.us(), requests });
             }
             Quantity::Downtime => scene.observations.failures.duration(scene.time).us(),
-            Quantity::Leaderless => side.track.tally_at(scene.time).leaderless.us(),
+            Quantity::Leaderless => side.session.leadership().tally_at(scene.time).leaderless.us(),
             Quantity::FalseAlarms => scene.observations.false_alarms.count() as u64,
             Quantity::TimeToNotice => {
                 let fault = scene.faults.last()?;

@@ -132,10 +132,7 @@ impl Runs {
     ) -> Option<RunEdit> {
         let mut words = None;
         for (index, action) in actions {
-            let side = &mut self.sides[index];
-            let left = side.session.run_id();
-            if switch(&mut side.session, &action) {
-                side.switch_track(left, action.start);
+            if switch(&mut self.sides[index].session, &action) {
                 self.invalidate_differences(action.start.0);
                 words = words.or(Some(action.edit));
             }

@@ -11,7 +11,7 @@ use crate::Session;
 use crate::explain::names::labels::action_label;
 use crate::script::choose;
 use crate::script::runner::ProblemKind;
-use crate::session::{PastActions, Replay};
+use crate::session::{KnownRun, PastActions, Replay};
 use crate::share::link::Playhead;
 
 /// An action that one side could not take.
@@ -105,6 +105,7 @@ impl Request {
         if is_own_run {
             request.parts[0].script = script;
             request.playheads = vec![Playhead::of(session)];
+            request.known_run = Some(KnownRun::new(source));
         }
         Request { replays, at: Some(session.clock()), ..request }
     }
