@@ -58,6 +58,7 @@ mod render;
 pub mod requests;
 mod shapes;
 mod sheet;
+mod spotlight;
 mod style;
 mod subject;
 pub mod svg;

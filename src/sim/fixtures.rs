@@ -54,6 +54,7 @@ pub fn scene(count: u8) -> Scene {
         stage: Default::default(),
         drawing: None,
         shown_parts: None,
+        hidden_parts: Vec::new(),
         is_concealed: false,
         waiting: None,
         fault_inputs: Default::default(),

@@ -287,6 +287,9 @@ pub struct Scene {
     /// The keys of the only parts of the drawing that are shown, or `None` for the whole picture.
     #[serde(skip)]
     pub shown_parts: Option<Vec<Key>>,
+    /// The names of the parts of the drawing that a story has not introduced.
+    #[serde(skip)]
+    pub hidden_parts: Vec<&'static str>,
     /// Whether everything is hidden that could give away the answer to a lesson's open question.
     #[serde(skip)]
     pub is_concealed: bool,

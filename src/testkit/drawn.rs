@@ -14,9 +14,7 @@ use faultline_sim::{NodeId, Scene};
 pub struct Drawn {
     /// The last scene.
     pub scene: Scene,
-    marks: Vec<Mark>,
-    /// The parts that a spotlight can point at.
-    areas: Vec<(Key, Rect)>,
+    picture: Picture,
 }
 
 impl Drawn {
@@ -42,14 +40,13 @@ impl Drawn {
         Drawn::new(session.lab(), session.scene(), size)
     }
 
-    fn new(lab: &Lab, scene: Scene, size: (f64, f64)) -> Drawn {
-        let Picture { marks, areas, .. } = any_picture(lab, &scene, size);
-        Drawn { scene, marks, areas }
+    pub(crate) fn new(lab: &Lab, scene: Scene, size: (f64, f64)) -> Drawn {
+        Drawn { picture: any_picture(lab, &scene, size), scene }
     }
 
-    /// Returns whether the page has something to highlight for a spotlight with this one target.
-    pub(crate) fn can_point_at(&self, target: &Spotlight) -> bool {
-        self.areas.iter().any(|(key, _)| target.is_highlighted(*key))
+    /// Returns the frames that the page draws for a spotlight.
+    pub(crate) fn frames(&self, spotlight: &Spotlight) -> Vec<Rect> {
+        self.picture.spotlights(&|key| spotlight.is_highlighted(key))
     }
 
     /// Returns the facts that the lab draws. Panics if they have another type.
@@ -61,7 +58,7 @@ impl Drawn {
 
     /// Returns the marks of the wide layout.
     pub fn marks(&self) -> &[Mark] {
-        &self.marks
+        &self.picture.marks
     }
 
     /// Returns the texts of the wide layout.
@@ -75,14 +72,14 @@ impl Drawn {
     /// Returns whether a stream of requests is drawn to the right of a node. Panics if the node is not in the picture.
     #[track_caller]
     pub fn has_traffic_beyond(&self, node: NodeId) -> bool {
-        let area = self.areas.iter().find(|(key, _)| *key == Key::node(node));
+        let area = self.picture.areas.iter().find(|(key, _)| *key == Key::node(node));
         let right = area.unwrap_or_else(|| panic!("{node} is not in the picture")).1.right;
-        self.marks.iter().any(|mark| mark.key.0.0 == "stream" && mark.at.x > right)
+        self.marks().iter().any(|mark| mark.key.0.0 == "stream" && mark.at.x > right)
     }
 
     /// Returns whether a node has this badge.
     pub fn has_badge(&self, node: NodeId, badge: Sign) -> bool {
-        let mut own = self.marks.iter().filter(|mark| mark.key.0 == Key::node(node));
+        let mut own = self.marks().iter().filter(|mark| mark.key.0 == Key::node(node));
         own.any(|mark| matches!(mark.ink, MarkShape::Sign { sign, .. } if sign == badge))
     }
 }

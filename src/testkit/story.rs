@@ -8,7 +8,7 @@ use faultline_kit::{Lab, Setup};
 use faultline_picture::Layout;
 use faultline_play::Session;
 use faultline_play::explain::faults::Fault;
-use faultline_play::explain::faults::lanes::Lanes;
+use faultline_play::explain::faults::lanes::{Lane, Lanes};
 use faultline_play::explain::press::Presses;
 use faultline_play::story::{Caption, Story, StoryProgress};
 use faultline_sim::Fact;
@@ -21,6 +21,9 @@ use crate::drawn::Drawn;
 const WORDS_MAX: usize = 24;
 const STOPS_PER_PART_MAX: usize = 4;
 const STOPS_MAX: usize = 16;
+
+/// The largest share of the wide picture that a stop's spotlight may cover.
+const SPOTLIGHT_SHARE_MAX: f64 = 0.55;
 
 /// The words with which a stop speaks of what the lanes show.
 const LANE_WORDS: [&str; 7] =
@@ -58,13 +61,16 @@ pub fn written_story_problems(
     }
 
     let mut session = Session::new(Setup::new(lab, 1)).expect("the lab starts");
+    let mut unused = story.hidden_at(0);
+    unused.retain(|name| Lane::of_target(name).is_none());
     let mut progress = StoryProgress::begin(story, &session).expect("the story has a part");
     while progress.go_to_next(&mut session).unwrap_or_else(|why| {
         problems.push(format!("story.txt, {why}"));
         false
     }) {
         let caption = progress.stop().caption.as_ref().expect("the stop is written");
-        let mut own = stop_problems(caption, &session, vocabulary);
+        let mut own = stop_problems(caption, &session, &progress.hidden(), vocabulary);
+        unused.retain(|name| !(progress.hidden().contains(name) && draws(&session, name)));
         if progress.is_at_end_of_part() {
             own.extend(check_figure(&progress, &session).err());
         }
@@ -72,10 +78,29 @@ pub fn written_story_problems(
         let locate = |why| format!("story.txt, line {}: {}\n{why}", caption.line, caption.text);
         problems.extend(own.into_iter().map(locate));
     }
+
+    problems.extend(unused.iter().map(|name| format!("No stop has a part `{name}` to hide.")));
     problems
 }
 
-fn stop_problems(caption: &Caption, session: &Session, vocabulary: &Vocabulary) -> Vec<String> {
+fn drawn_without(hidden: &[&'static str], session: &Session, layout: Layout) -> Drawn {
+    let mut scene = session.scene();
+    scene.hidden_parts = hidden.into();
+    Drawn::new(session.lab(), scene, layout.size())
+}
+
+/// Returns whether the picture differs without the parts of this name.
+fn draws(session: &Session, name: &'static str) -> bool {
+    let [whole, rest] = [&[][..], &[name]].map(|it| drawn_without(it, session, Layout::Wide));
+    whole.marks() != rest.marks()
+}
+
+fn stop_problems(
+    caption: &Caption,
+    session: &Session,
+    hidden: &[&'static str],
+    vocabulary: &Vocabulary,
+) -> Vec<String> {
     let mut problems = Vec::new();
     if caption.text.split_whitespace().filter(|it| it.contains(char::is_alphanumeric)).count()
         > WORDS_MAX
@@ -92,14 +117,19 @@ fn stop_problems(caption: &Caption, session: &Session, vocabulary: &Vocabulary) 
     problems.extend(check_lamps(caption, session).err());
 
     for layout in Layout::ALL {
-        let drawn = Drawn::in_area(session, layout.size());
+        let drawn = drawn_without(hidden, session, layout);
         let check = |line: &&str| line.parse::<Assertion>()?.check_picture(&drawn, vocabulary);
         let failures = caption.evidence.iter().filter_map(|line| check(line).err());
-        let missing = caption
-            .spotlight
-            .chunks(1)
-            .filter(|it| !drawn.can_point_at(&Spotlight::new(it, session.run())));
+        let frames = |targets| drawn.frames(&Spotlight::new(targets, session.run()));
+        let missing = caption.spotlight.chunks(1).filter(|it| frames(it).is_empty());
         let missing = missing.map(|it| format!("the spotlight finds no `{}`.", it[0]));
+
+        let covered: f64 =
+            frames(&caption.spotlight).iter().map(|it| it.width() * it.height()).sum();
+        let (width, height) = layout.size();
+        if layout == Layout::Wide && covered > SPOTLIGHT_SHARE_MAX * width * height {
+            problems.push("The spotlight covers most of the picture. Point at less.".into());
+        }
 
         let name = layout.pick("wide", "compact", "upright");
         problems.extend(failures.chain(missing).map(|why| format!("In the {name} layout, {why}")));

@@ -56,7 +56,9 @@ pub fn demo_picture() -> Option<String> {
 /// Fails if the lab does not start with its default settings.
 pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     let session = Story::opening(lab, 1)?;
-    let scene = session.scene();
+    let story = Story::of(&session);
+    let mut scene = session.scene();
+    scene.hidden_parts = story.hidden_at(0);
     let (sizes, panel) = match (lab.designer, lab.program) {
         (Some(_), _) => (STAGE_SIZES_WITH_DESIGN_PANEL, Some("side still-designer")),
         (None, Some(_)) => (STAGE_SIZES_WITH_CODE_EDITOR, Some("side still-editor")),
@@ -74,7 +76,7 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
             <main class="work">
                 <h1 class="unseen">{ lab.title }</h1>
                 <section class="stage-region" data-shown="default">
-                    { render_opening(&Story::of(&session)).unwrap_or_else(|| html! {
+                    { render_opening(&story).unwrap_or_else(|| html! {
                         <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }</div>
                     }) }
                     { render_static_stage(&scene, sizes) }

@@ -1,13 +1,14 @@
 //! The nodes: their shapes, names, terms, timers, badges and captions.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
+use std::ops::Range;
 
 use faultline_kit::scene::partition_groups;
 use faultline_picture::{
-    ClickAction, Emblem, Glyph, Key, Paint, Point, Rect, Target, arc_points, text_metrics, xy,
+    ClickAction, Emblem, Glyph, Key, Mark, Paint, Point, Rect, Target, arc_points, text_metrics, xy,
 };
 use faultline_sim::view::SceneNode;
-use faultline_sim::{Condition, Look, NodeId, Span, Standing, tr};
+use faultline_sim::{Cause, Condition, Look, NodeId, Span, Standing, tr};
 
 use super::motion::Motion;
 use super::{NOTE_SIZE, Painter};
@@ -57,8 +58,11 @@ impl Painter<'_> {
             self.draw_surroundings(body, disc.has_timer_arc);
             let ink = self.draw_shape(body, disc.has_timer_arc);
             self.draw_content(body, disc.content, ink);
+            let first = self.marks.all.len();
             self.draw_caption(body, disc);
+            let caption = first..self.marks.all.len();
             self.draw_badges(body, groups.iter().find(|it| it.0 == node.id).map(|it| it.1));
+            self.clear_behind(node.id, caption);
 
             let key = Key::node(node.id);
             let area = Rect::around(body.at, body.radius);
@@ -223,6 +227,22 @@ impl Painter<'_> {
         if let Some(label) = disc.label {
             let font = Font::note(NOTE_SIZE * self.unit, Paint::Ink);
             self.marks.text(body.at.moved(0.0, label.below), label.text, font);
+        }
+    }
+
+    /// Interrupts the lines of the messages that cross a caption, which consists of these marks.
+    fn clear_behind(&mut self, node: NodeId, caption: Range<usize>) {
+        let areas = self.marks.all[caption.clone()].iter().map(Mark::area);
+        let Some(area) = areas.reduce(|a, b| a.union(&b)).map(|it| it.inset(-2.0)) else { return };
+
+        let arrived = self.view.recent.iter().filter_map(|step| match &step.cause {
+            Cause::Deliver(it) => Some(crate::message_path(self.view.ring, it.from, it.to)),
+            _ => None,
+        });
+        let mut ways = arrived.chain(self.traffic.singles.iter().map(|it| it.way));
+        if ways.any(|(from, to)| area.is_crossed(from, to)) {
+            self.marks.part(node_key("clearing", node)).rect(area, 4.0, Paint::Ground, Pen::NONE);
+            self.marks.all[caption.start..].rotate_right(1);
         }
     }
 

@@ -134,8 +134,8 @@ fn draw_stage(
     out.append(format_args!("<g transform=\"translate({left:.1} 0) scale({zoom:.3})\">"));
     picture.marks.iter().for_each(|mark| out.draw_mark(mark));
 
-    for (_, area) in picture.areas.iter().filter(|(key, _)| spotlight.is_highlighted(*key)) {
-        let area = area.inset(-5.0);
+    for area in picture.spotlights(&|key| spotlight.is_highlighted(key)) {
+        let area = area.inset(1.0);
         let top = area.top.max(2.0);
         let bottom = area.bottom.min(height / zoom - 2.0);
         out.draw_spotlight(Rect { top, bottom, ..area }, 10.0);

@@ -228,6 +228,7 @@ pub fn story_series(lab: &'static Lab) -> Result<Vec<Slide>, String> {
         if let Some(caption) = &progress.stop().caption {
             slide.spotlight = Spotlight::new(&caption.spotlight, session.run());
         }
+        slide.scene.hidden_parts = progress.hidden();
         slides.push(slide);
     })?;
     Ok(slides)

@@ -1,7 +1,9 @@
 //! The cards of a graph's nodes, and the frame around replicas.
 
 use faultline_sim::language::translate;
-use faultline_sim::stage::{ClickAction, GraphSlot, Key, NodeCard, NodeGroup, Tone};
+use faultline_sim::stage::{
+    ClickAction, GraphSlot, Key, Look, NodeCard, NodeGroup, Tone, WaitingRequests,
+};
 
 use super::{Icon, PositionedSlot};
 use crate::canvas::{Canvas, Pen};
@@ -424,7 +426,11 @@ impl Canvas<'_> {
 
         if let Some((level, most)) = card.gauge {
             let at = next_row(self.style.gauge_row_height());
-            self.draw_card_gauge(at, room, level as f64 / most.max(1) as f64, card.tone);
+            if card.queue.all > 0 {
+                self.draw_card_queue(at, room, card.queue);
+            } else {
+                self.draw_card_gauge(at, room, level as f64 / most.max(1) as f64, card.tone);
+            }
         }
 
         if note_lines == 2 {
@@ -444,6 +450,18 @@ impl Canvas<'_> {
             self.draw_cracked_disc(area.at(1.0, 1.0).moved(-inset - 1.0, -inset), radius);
         } else if let Some(sign) = card.sign {
             self.draw_sign(area.at(1.0, 0.0).moved(-4.0, 2.0), self.scaled(24.0).max(15.0), sign);
+        }
+    }
+
+    /// Draws a queue whose front is on the right. In a long one, each dot stands for several requests.
+    fn draw_card_queue(&mut self, at: Point, room: f64, queue: WaitingRequests) {
+        let pitch = self.style.gauge_row_height() - 1.0;
+        let shown = queue.all.min((room / pitch) as usize);
+        let abandoned = (queue.abandoned * shown).div_ceil(queue.all);
+        for index in 0..shown {
+            let look = if index < abandoned { Look::Abandoned } else { Look::Waits };
+            let centre = at.moved(room - (index as f64 + 0.5) * pitch, 0.0);
+            self.draw_request_dot(centre, pitch - 2.0, look, None);
         }
     }
 

@@ -20,12 +20,22 @@ impl Sheet<'_> {
         self.canvas.current_key = outer;
     }
 
-    /// Draws a part that a lesson can point at, and a figure can show by itself, under any of these names.
+    /// Draws a part that a lesson can point at, and a figure can show by itself, under any of these names. A story
+    /// can leave it out.
     pub fn part(&mut self, names: &[&'static str], area: Rect, draw: impl FnOnce(&mut Self)) {
+        if !names.iter().all(|name| self.shows(name)) {
+            return;
+        }
+
         let first_mark = self.canvas.marks.len();
         let key = names.first().map_or(Key::NONE, |name| self.unused_key(name));
         self.keyed(key, draw);
         self.add_names(names, area, first_mark);
+    }
+
+    /// Returns false while a story leaves out the parts with this name.
+    pub fn shows(&self, name: &str) -> bool {
+        !self.scene().hidden_parts.contains(&name)
     }
 
     /// Draws a node, which a click on `area` selects. The top left corner gets a badge if the node is paused, slow or

@@ -31,6 +31,8 @@ pub struct Story {
     pub settings: &'static str,
     /// The further settings with which *Explore* begins.
     pub playground: &'static str,
+    /// The names of the parts of the picture that the story never shows.
+    pub without: Vec<&'static str>,
     /// The questions of *What if…*.
     pub questions: Vec<Question>,
     /// The first sentence of the opening, in English. It is empty in a story without an opening.
@@ -99,13 +101,14 @@ impl Story {
             "press" => return Err("add a line such as `lab raft seed=42` above the first press".into()),
             "setup" => self.settings = value,
             "explore" => self.playground = value,
+            "without" => self.without.extend(written::words(value)),
             "problem" => self.problem = value,
             "mechanism" => self.mechanism = value,
             "figure" => self.measure.title = value,
             "value" => self.measure.value = value,
             "of" => self.measure.total = Some(value),
             "unit" => self.measure.unit = Some(value),
-            _ => return Err("expected `setup:`, `explore:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:`, `[question]` or a line such as `lab raft seed=42`".into()),
+            _ => return Err("expected `setup:`, `explore:`, `without:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:`, `[question]` or a line such as `lab raft seed=42`".into()),
         }
         Ok(())
     }
@@ -146,6 +149,12 @@ impl Story {
             visit(&progress, &mut session);
         }
         Ok(())
+    }
+
+    /// Returns the names of the lanes and parts that are hidden at a stop, where zero is the opening.
+    pub fn hidden_at(&self, stop: usize) -> Vec<&'static str> {
+        let later = self.parts.iter().flat_map(|it| &it.captions).skip(stop);
+        later.flat_map(|it| &it.introduces).chain(&self.without).copied().collect()
     }
 
     /// Returns the run of a stop, with its captions, up to that stop. For the opening, it is the first run.

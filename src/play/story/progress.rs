@@ -175,11 +175,14 @@ impl StoryProgress {
         self.story.parts.get(self.stop().part.checked_sub(1)?)
     }
 
+    /// Returns the names of the lanes and parts that the current stop does not show.
+    pub fn hidden(&self) -> Vec<&'static str> {
+        self.story.hidden_at(self.current)
+    }
+
     /// Returns the lanes that a later stop introduces.
     pub fn hidden_lanes(&self) -> Vec<Lane> {
-        let line = self.stop().caption.as_ref().map(|it| it.line);
-        let captions = self.story().parts.iter().flat_map(|it| &it.captions);
-        captions.filter(|it| Some(it.line) > line).filter_map(|it| it.introduces).collect()
+        self.hidden().into_iter().filter_map(Lane::of_target).collect()
     }
 
     /// Returns whether the current stop is the last of its part.

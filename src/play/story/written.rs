@@ -38,8 +38,8 @@ pub struct Caption {
     pub lamps: Option<Vec<Lane>>,
     /// The lanes that the stop points at.
     pub lanes: Vec<Lane>,
-    /// The lane that the earlier stops do not show.
-    pub introduces: Option<Lane>,
+    /// The lanes and the parts of the picture that the earlier stops do not show.
+    pub introduces: Vec<&'static str>,
 }
 
 /// A line of a run, by its first word.
@@ -65,10 +65,14 @@ impl Statement {
             Some(("spotlight", targets)) => Statement::Spotlight(targets),
             Some(("shows" | "never", _)) => Statement::Evidence(line),
             Some(("lamps", lanes)) => Statement::Lamps(lanes),
-            Some(("introduces", lane)) => Statement::Introduces(lane.trim()),
+            Some(("introduces", targets)) => Statement::Introduces(targets),
             _ => Statement::Script,
         }
     }
+}
+
+pub(super) fn words(list: &str) -> impl Iterator<Item = &str> {
+    list.split([' ', '\t', ',']).filter(|it| !it.is_empty())
 }
 
 fn begins_run(line: &str) -> bool {
@@ -147,8 +151,7 @@ fn read_statement(
         }
         (Statement::Spotlight(targets), _) => {
             let caption = part?.captions.last_mut().ok_or(NO_CAPTION)?;
-            let targets = targets.split([' ', '\t', ',']).filter(|it| !it.is_empty());
-            for target in targets {
+            for target in words(targets) {
                 match Lane::of_target(target) {
                     Some(lane) => caption.lanes.push(lane),
                     None => caption.spotlight.push(target.into()),
@@ -156,18 +159,16 @@ fn read_statement(
             }
         }
         (Statement::Lamps(names), _) => {
-            let names = names.split([' ', '\t', ',']).filter(|it| !["", "none"].contains(it));
+            let names = words(names).filter(|it| *it != "none");
             let lanes: Option<Vec<Lane>> = names.map(Lane::named).collect();
             let mut lanes = lanes.ok_or("list `fault`, `error` and `failure`, or write `none`")?;
             lanes.sort();
             part?.captions.last_mut().ok_or(NO_CAPTION)?.lamps = Some(lanes);
         }
-        (Statement::Introduces(target), _) => {
-            let lane = Lane::of_target(target)
-                .ok_or("expected `fault-lane`, `error-lane` or `failure-lane`")?;
+        (Statement::Introduces(targets), _) => {
             let caption = part?.captions.last_mut().ok_or(NO_CAPTION)?;
-            caption.introduces = Some(lane);
-            caption.lanes.push(lane);
+            caption.introduces.extend(words(targets));
+            caption.lanes.extend(words(targets).filter_map(Lane::of_target));
         }
         (Statement::Evidence(line), _) => {
             part?.captions.last_mut().ok_or(NO_CAPTION)?.evidence.push(line)

@@ -49,12 +49,23 @@ pub struct NodeCard {
     pub details: Vec<String>,
     /// The current and the maximum value of the card's gauge, if it has one.
     pub gauge: Option<(u64, u64)>,
+    /// The requests in the node's queue, which are drawn in place of its full gauge.
+    pub queue: WaitingRequests,
     /// The colour of the gauge and the note.
     pub tone: Tone,
     /// A badge in the card's corner.
     pub sign: Option<Sign>,
     /// Number of requests that the node receives per second.
     pub requests_per_second: u64,
+}
+
+/// The requests that wait at a node.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct WaitingRequests {
+    /// Their number.
+    pub all: usize,
+    /// The number of those, at the front, whose callers have given up.
+    pub abandoned: usize,
 }
 
 /// A stream of calls from one group to another.

@@ -38,6 +38,7 @@ impl Core {
             stage: Stage::default(),
             drawing: None,
             shown_parts: None,
+            hidden_parts: Vec::new(),
             is_concealed: false,
             waiting: self.waiting(nodes),
             fault_inputs: self.ledger.inputs.clone(),

@@ -33,8 +33,6 @@ use crate::text::DELIVERY_TIP;
 
 /// A node of this size lies beneath the links that cross it. A smaller one needs all of its area.
 const CARD_SIDE_MIN: f64 = 160.0;
-/// The width of the border of `.spotlight`, in pixels.
-const SPOTLIGHT_BORDER: f64 = 2.5;
 
 /// Properties of [`CustomStage`].
 #[derive(PartialEq, Properties)]
@@ -86,18 +84,10 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
         }
     });
 
-    // A spotlight clears the text inside it, and in a narrow picture also the text beside it.
-    let spotlight_margin = (props.picture.width / 180.0).clamp(3.0, 7.0);
     let targets = touches
         .iter()
         .enumerate()
         .filter(|(_, it)| props.groups.is_none() || matches!(it.action, ClickAction::Node(_)));
-
-    // Text may begin at the very edge of its area, so at the sides the border must not take up the margin.
-    let spotlight_area = |area: &Rect| {
-        let area = area.inset(-spotlight_margin);
-        Rect { left: area.left - SPOTLIGHT_BORDER, right: area.right + SPOTLIGHT_BORDER, ..area }
-    };
 
     html! {
         <div
@@ -125,9 +115,8 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                         .filter(|(key, _)| props.named.iter().any(|it| Key::node(*it) == *key)) {
                         <i class="named" ~style={position_style(&area.inset(-2.0))} />
                     }
-                    for (_, area) in props.picture.areas.iter()
-                        .filter(|(key, _)| props.spotlight.is_highlighted(*key)) {
-                        <i class="spotlight" ~style={position_style(&spotlight_area(area))} />
+                    for area in props.picture.spotlights(&|key| props.spotlight.is_highlighted(key)) {
+                        <i class="spotlight" ~style={position_style(&area)} />
                     }
                 <>{ for targets.map(|(number, target)| props.target_button(number, target)) }</>
                 if props.groups.is_none() {
