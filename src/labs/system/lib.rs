@@ -114,7 +114,7 @@ pub static LAB: Lab = Lab {
     labels: &[
         ("refusing", "{0} refuses all calls"),
         ("flush", "Flush {0}"),
-        ("done=flush", "{0} loses all of its entries"),
+        ("done=flush", "the cache {0} loses all of its entries"),
         ("surge", "Load of {0} at {1}"),
         ("done=surge", "the load from {0} is now {1} of the usual"),
         ("done=admit", "{1} of the requests from {0} are now admitted"),

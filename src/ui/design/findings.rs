@@ -147,7 +147,7 @@ impl Findings {
                     <h2 class="prompt">{ tr!("What is the smallest fault that brings it down?") }</h2>
                     <p class="soft prompt">
                         { tr!(
-                            "Break it for me tries temporary faults: slow servers, errors, crashes, surges, flushes."
+                            "The search tries temporary faults: slow servers, errors, crashes, surges, flushes."
                         ) }
                     </p>
                     // A task has no dock, and so no other button for the search.

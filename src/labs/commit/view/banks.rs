@@ -48,6 +48,10 @@ pub fn draw(sheet: &mut Sheet, branch: &Branch, card: Rect) {
         }
         sheet.part(&["accounts"], vault, |sheet| draw_vault(sheet, branch, vault));
         sheet.part(&["votes"], footer, |sheet| draw_footer(sheet, branch, footer));
+        // A narrow footer has room only for the outcome.
+        if !sheet.is_wide() && branch.account.is_locked() && !branch.is_behind {
+            sheet.outlined_pill(card.at(0.74, 0.0).moved(0.0, -2.0), tr!("Voted yes"), Tone::Good);
+        }
     });
 }
 

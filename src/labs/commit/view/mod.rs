@@ -196,7 +196,7 @@ const UPRIGHT: Areas = Areas {
     customer: xywh(8.0, 394.0, 44.0, 44.0),
     queue: xywh(17.0, 335.0, 26.0, 58.0),
     barrier: xywh(6.0, 326.0, 48.0, 7.0),
-    total: xy(179.0, 113.0),
+    total: xy(179.0, 400.0),
     exchange: ["M102 326q0 20 20 20H236q20 0 20-20", "M280 326v24q0 30-30 30H108q-30 0-30-30v-24"],
 };
 

@@ -15,7 +15,7 @@ const UPRIGHT: [Rect; 2] = [xywh(4.0, 335.0, 350.0, 104.0), xywh(11.0, 341.0, 33
 pub fn draw(facts: &Facts, sheet: &mut Sheet) {
     let [card, bars] = sheet.pick(WIDE, COMPACT, UPRIGHT);
     let mut history = facts.consistency.history.clone();
-    if !sheet.is_revealed() {
+    if !sheet.is_revealed() || !sheet.shows("linearizable") {
         history.finding = Finding::Undecided;
     }
 
@@ -96,14 +96,16 @@ fn draw_verdicts(facts: &Facts, sheet: &mut Sheet, bars: Rect) {
     let pending = if facts.are_connected { tr!("Copying") } else { tr!("Not in sync") };
     let verdicts = [
         (
+            "linearizable",
             facts.consistency.is_linearizable,
             [tr!("Linearizable"), tr!("Not linearizable"), tr!("Linearizable?")],
         ),
-        (facts.consistency.is_sequential, sequential),
-        (has_converged, [tr!("Converged"), apart, pending]),
+        ("sequential", facts.consistency.is_sequential, sequential),
+        ("converged", has_converged, [tr!("Converged"), apart, pending]),
     ];
 
-    for (index, (holds, [yes, no, unknown])) in verdicts.into_iter().enumerate() {
+    let shown: Vec<_> = verdicts.into_iter().filter(|(name, ..)| sheet.shows(name)).collect();
+    for (index, (_, holds, [yes, no, unknown])) in shown.into_iter().enumerate() {
         let (label, sign, tone) = match holds {
             Some(true) => (yes, Sign::Right, Tone::Good),
             Some(false) => (no, Sign::Wrong, Tone::Bad),

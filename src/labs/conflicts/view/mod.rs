@@ -97,7 +97,8 @@ impl Facts {
             is_half_merged: latest.is_concurrent() && complete.is_some(),
             clients: CLIENTS.map(|id| world.condition(id)),
             has_converged: latest.merged.is_some() || spec.replicas.have_converged(),
-            has_diverged: spec.has_diverged,
+            // A replica that only copies the other can be behind, but not in conflict.
+            has_diverged: spec.has_diverged && config.policy != Policy::Refuse,
             failures: [0, 1].map(|side| outcome(side).filter(|_| is_failing(side))),
             is_request_lost: [0, 1].map(|side| {
                 let pending = spec.history.pending[side].as_ref();

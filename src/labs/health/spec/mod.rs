@@ -152,23 +152,6 @@ struct ServerHistory {
     restart_backoff: Option<RestartBackoff>,
 }
 
-impl ServerHistory {
-    /// Returns the probe whose results explain whether the server is in rotation: the one that it fails, or else
-    /// the one that it has recently failed more often. Liveness wins a tie, because it also explains a restart.
-    fn deciding_probe(&self) -> Probe {
-        let failures = |probe: Probe| {
-            self.recent_results[probe as usize].iter().filter(|it| **it == Some(false)).count()
-        };
-
-        match self.verdicts {
-            [false, _] => Probe::Liveness,
-            [true, false] => Probe::Readiness,
-            _ if failures(Probe::Readiness) > failures(Probe::Liveness) => Probe::Readiness,
-            _ => Probe::Liveness,
-        }
-    }
-}
-
 impl Spec<Node> for HealthSpec {
     const CONTENT: LabContent = faultline_kit::content!();
 
@@ -464,11 +447,9 @@ impl HealthSpec {
             verdicts: history.verdicts,
             has_restarted: history.has_restarted,
             restarts: history.restarts,
-            probe: matches!(world.node(BALANCER), Some(Node::Balancer(_)))
-                .then(|| history.deciding_probe()),
             recent_checks: match world.condition(BALANCER) {
-                Some(Condition::Up) => history.recent_results[history.deciding_probe() as usize],
-                Some(Condition::Paused | Condition::Down) | None => view::RecentChecks::default(),
+                Some(Condition::Up) => history.recent_results,
+                Some(Condition::Paused | Condition::Down) | None => Default::default(),
             },
         };
 

@@ -31,7 +31,7 @@ fn traffic_stops_as_soon_as_its_sender_does() {
 
 #[test]
 fn a_stopped_balancer_has_no_check_results() {
-    let results = |lines| after(lines).subject::<Facts>().servers[0].recent_checks;
+    let results = |lines| after(lines).subject::<Facts>().servers[0].recent_checks[0];
     assert_eq!(["3s stop", "2s pause b1; 3s stop"].map(results), [[Some(true); 6], [None; 6]]);
 }
 

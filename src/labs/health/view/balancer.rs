@@ -12,7 +12,7 @@ use crate::LAB;
 use crate::protocol::node::{BALANCER, CLIENT, OPERATOR};
 
 pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
-    if !sheet.is_upright() {
+    if !sheet.is_upright() && sheet.shows("operator") {
         sheet.link(
             (BALANCER, OPERATOR),
             &[areas.balancer.at(0.8, 1.0), areas.operator.at(0.8, 0.0)],
@@ -20,7 +20,10 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         );
     }
 
-    draw_side_card(sheet, OPERATOR, areas.operator, &tr!("Alerts: {count}", count = facts.alerts));
+    if sheet.shows("operator") {
+        let alerts = tr!("Alerts: {count}", count = facts.alerts);
+        draw_side_card(sheet, OPERATOR, areas.operator, &alerts);
+    }
     sheet.node(BALANCER, areas.balancer, |sheet| draw_card(sheet, facts, areas.balancer));
     sheet.part(&["lane"], areas.lanes.inset(-12.0), |sheet| draw_lanes(sheet, facts, areas));
     sheet.node(CLIENT, areas.users, |sheet| draw_users(sheet, facts, areas.users));

@@ -3,6 +3,7 @@
 mod actions;
 mod areas;
 mod balancer;
+mod checks;
 pub mod headlines;
 mod servers;
 
@@ -14,7 +15,6 @@ use faultline_sim::language::translate;
 use faultline_sim::{Condition, NodeId, RequestLog, Service, Span, Time, World, tr, trn};
 
 use crate::LAB;
-use crate::protocol::message::Probe;
 use crate::protocol::node::{BALANCER, CLIENT, DATABASE, Node};
 use crate::spec::ServerProblem;
 use headlines::has_deep_checks;
@@ -42,9 +42,8 @@ pub struct ServerView {
     pub has_restarted: bool,
     /// Number of times that the balancer has restarted the server.
     pub restarts: u64,
-    /// The check whose results are shown. The course's code has only one, and a crashed balancer has none.
-    pub probe: Option<Probe>,
-    pub recent_checks: RecentChecks,
+    /// The results of liveness and of readiness.
+    pub recent_checks: [RecentChecks; 2],
 }
 
 #[derive(PartialEq)]
@@ -56,6 +55,8 @@ pub struct Facts {
     /// Whether requests pile up at the balancer, which then forwards fewer than it gets.
     is_balancer_behind: bool,
     has_deep_checks: bool,
+    /// Whether liveness and readiness are separate checks. The course's code has only one.
+    has_two_checks: bool,
     /// Number of servers that the panic threshold keeps in rotation. The course's code has no threshold.
     floor: u64,
     alerts: u64,
@@ -153,6 +154,7 @@ impl Facts {
             is_database_slow: has_database && !world.is_prompt(DATABASE),
             is_balancer_behind,
             has_deep_checks: has_deep_checks(world),
+            has_two_checks: !world.config().is_printed(),
             floor,
             alerts,
         }

@@ -1,15 +1,15 @@
-//! Draws the servers with their levers and check results, and the services on which they depend.
+//! Draws the servers with their levers, and the services on which they depend.
 
 use faultline_kit::scene::SceneExt;
 use faultline_picture::{
-    Brush, Look, Paint, Rect, Sheet, Sign, Tone, fill, point_along, s_curve, stroke, xy, xywh,
+    Brush, Look, Paint, Rect, Sheet, Sign, Tone, fill, point_along, s_curve, stroke, xy,
 };
-use faultline_sim::{Span, tr};
+use faultline_sim::tr;
 
 use super::areas::Areas;
+use super::checks::{self, is_balancer_behind};
 use super::{Facts, ServerView, draw_side_card, stopped_note};
 use crate::LAB;
-use crate::protocol::message::Probe;
 use crate::protocol::node::{BALANCER, DATABASE, OPTIONAL_SERVICE};
 use crate::spec::ServerProblem;
 
@@ -33,13 +33,12 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         }
     });
 
+    checks::draw_headings(sheet, facts, areas.servers);
     draw_database(sheet, facts, areas.database);
-    draw_side_card(
-        sheet,
-        OPTIONAL_SERVICE,
-        areas.optional,
-        sheet.pick(tr!("No page needs it"), "", ""),
-    );
+    if sheet.shows("optional") {
+        let note = sheet.pick(tr!("No page needs it"), "", "");
+        draw_side_card(sheet, OPTIONAL_SERVICE, areas.optional, note);
+    }
 }
 
 /// Draws the line from the balancer to a server's lever.
@@ -88,7 +87,7 @@ fn draw_query(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect,
         && !facts.has_database
         && server.problem.is_none()
         && server.verdicts != [true; 2]
-        && server.recent_checks.contains(&Some(false))
+        && server.recent_checks.as_flattened().contains(&Some(false))
     {
         sheet.sign(
             point_along(&path, sheet.pick(0.4, 0.25, 0.5)).0,
@@ -161,49 +160,14 @@ fn draw_card(sheet: &mut Sheet, facts: &Facts, server: &ServerView, card: Rect) 
         card.at(0.0, 0.5).moved(sheet.pick(24.0, 20.0, 20.0), if is_tall { -4.0 } else { 5.5 });
     sheet.caption(at, &LAB.node_name(server.node), sheet.title_style(Tone::Plain), (note, tone));
 
-    let pitch = sheet.pick(19.0, 16.0, 16.0);
-    let checks = xywh(card.right - 6.5 * pitch, at.y - pitch * 0.82, 6.0 * pitch, pitch);
-    sheet.part(&["checks"], checks, |sheet| {
-        if !is_tall && !is_well {
-            sheet.text(xy(checks.right, at.y), &state, sheet.note_style(tone).right());
-            return;
-        }
-
-        if sheet.is_wide() {
-            let is_old = is_balancer_behind(sheet) && stopped_note(sheet, BALANCER).is_none();
-            let label = match server.probe {
-                _ if is_old => tr!("results of checks" => "Old"),
-                Some(Probe::Liveness) => tr!("short label of a check" => "Liveness"),
-                Some(Probe::Readiness) => tr!("short label of a check" => "Readiness"),
-                None => tr!("Checks"),
-            };
-            let style = sheet.note_style(Tone::Quiet).right();
-            sheet.text(xy(checks.left - 4.0, at.y - 1.0), label, style);
-        }
-
-        for (index, result) in server.recent_checks.iter().enumerate() {
-            let at = checks.cell(index, (server.recent_checks.len(), 1), 0.0).centre();
-            match result {
-                // Such a balancer times out on answers that it has not read, which says nothing about the server.
-                Some(false)
-                    if facts.is_balancer_behind && (tone == Tone::Good || !server.is_taken_out) =>
-                {
-                    sheet.sign(at, pitch - 2.0, Sign::Unknown)
-                }
-                Some(is_good) => {
-                    sheet.sign(at, pitch - 2.0, if *is_good { Sign::Right } else { Sign::Wrong })
-                }
-                None => sheet.circle(at, pitch * 0.4, stroke(Paint::Wire, 1.4)),
-            }
-        }
-    });
-}
-
-/// Returns whether messages have been waiting for the balancer for a second.
-fn is_balancer_behind(sheet: &Sheet) -> bool {
-    let mut messages = sheet.scene().messages.iter().map(|it| &it.message);
-    messages
-        .any(|it| it.to == BALANCER && sheet.scene().time.since(it.sent_at) > Span::from_secs(1))
+    let row = Rect { top: at.y - sheet.pick(16.0, 13.0, 13.0), bottom: at.y + 3.0, ..card };
+    if is_tall || is_well {
+        // A balancer that has fallen behind times out on answers that it has not read, which says nothing about the server.
+        let is_doubtful = facts.is_balancer_behind && (tone == Tone::Good || !server.is_taken_out);
+        checks::draw_results(sheet, facts, server, row, is_doubtful);
+    } else {
+        sheet.text(xy(row.right - 8.0, at.y), &state, sheet.note_style(tone).right());
+    }
 }
 
 fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {
@@ -216,7 +180,8 @@ fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {
 
     sheet.node(DATABASE, drum, |sheet| {
         sheet.drum(drum, if facts.has_database { Tone::Plain } else { Tone::Bad });
-        let mut note = (sheet.pick(tr!("Available"), tr!("Available"), checks), Tone::Quiet);
+        let names_checks = sheet.is_upright() && sheet.shows("depth");
+        let mut note = (if names_checks { checks } else { tr!("Available") }, Tone::Quiet);
         if !facts.has_database {
             sheet.badge(drum, Sign::Fault);
             note =
@@ -237,7 +202,7 @@ fn draw_database(sheet: &mut Sheet, facts: &Facts, drum: Rect) {
         );
     });
 
-    if !sheet.is_upright() {
+    if !sheet.is_upright() && sheet.shows("depth") {
         let style = sheet.title_style(Tone::Seen).centred().wrap(drum.width() + 10.0);
         sheet.caption(
             drum.at(0.5, 0.0).moved(0.0, sheet.pick(-46.0, -34.0, 0.0)),

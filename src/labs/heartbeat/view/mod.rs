@@ -8,7 +8,7 @@ mod recovery;
 
 use faultline_kit::detection::stage::Beats;
 use faultline_picture::heartbeats::{NodeState, draw_numbered_node};
-use faultline_picture::{Paint, Rect, Sheet, Subject, Tone, stroke, xy};
+use faultline_picture::{Paint, Point, Rect, Sheet, Subject, Tone, stroke, xy};
 use faultline_sim::view::DeliveryOutcome::{Travelling, Waiting};
 use faultline_sim::{NodeId, Service, Span, World, tr};
 
@@ -31,7 +31,7 @@ pub struct Facts {
     pub rows: Vec<Row>,
     /// The other monitors, each with its state and the nodes that it suspects.
     pub peers: Vec<(NodeId, NodeState, Vec<NodeId>)>,
-    /// The cut links from nodes to the other monitors, which the picture has no lines for.
+    /// The cut links from nodes to the other monitors, which the caption counts.
     pub peer_cuts: Vec<(NodeId, NodeId)>,
     monitor: NodeState,
     spare: NodeState,
@@ -56,6 +56,8 @@ pub struct Row {
     /// The node that has written to the shard, and still can.
     pub writer: Option<NodeId>,
     is_served: bool,
+    /// Whether the store would refuse that node's next write.
+    is_locked_out: bool,
     /// Whether the spare owns the shard, even if none of its writes has been accepted lately.
     pub is_taken_over: bool,
     /// Whether valid writes are bound for a slow store, or the owner is too slow to serve the shard.
@@ -122,6 +124,7 @@ matches!(flight.fate, Travelling | Waiting)
             suspected_after: if is_suspected == Some(true) { suspected_after } else { None },
             writer: recent_writer.filter(|it| can_write(world, *it, node)),
             is_served: recent_writer.is_some(),
+            is_locked_out: recent_writer.is_some_and(is_fenced),
             is_taken_over: is_owner(SPARE),
             has_late_writes: has_backlog || is_late(node) || is_late(SPARE),
             is_cut_from_store: (is_owner(node) || is_suspected == Some(false))
@@ -142,6 +145,7 @@ matches!(flight.fate, Travelling | Waiting)
     fn writer_label(&self) -> String {
         match self.writer {
             _ if self.has_late_writes => tr!("Writes lag").into(),
+            Some(_) if self.is_locked_out => tr!("a shard of the store" => "Locked").into(),
             Some(writer) => tr!("{name} writes", name = LAB.node_name(writer)),
             None => tr!("No writes").into(),
         }
@@ -203,7 +207,11 @@ impl Subject for Facts {
             style,
         );
 
-        for (row, cell) in self.rows_in(areas.nodes) {
+        for (index, (row, cell)) in self.rows_in(areas.nodes).enumerate() {
+            if let Some((peer, ..)) = self.peers.first() {
+                let share = (index + 1) as f64 / (self.rows.len() + 1) as f64;
+                draw_link_to_peer(sheet, (row.node, *peer), cell, share, areas);
+            }
             draw_node(sheet, row, cell, areas);
         }
     }
@@ -219,9 +227,29 @@ impl Subject for Facts {
     }
 }
 
-fn draw_node(sheet: &mut Sheet, row: &Row, cell: Rect, areas: &Areas) {
+/// Returns the centre and the radius of a node's disc.
+fn disc(sheet: &Sheet, cell: Rect) -> (Point, f64) {
     let radius = (cell.height() * 0.46).min(sheet.pick(46.0, 19.0, 21.0));
-    let centre = cell.at(1.0, 0.5).moved(sheet.pick(-46.0, -17.0, -27.0), 0.0);
+    (cell.at(1.0, 0.5).moved(sheet.pick(-46.0, -17.0, -27.0), 0.0), radius)
+}
+
+/// Draws a node's link to the second monitor. It runs down beside the first, at a share of the space between.
+fn draw_link_to_peer(
+    sheet: &mut Sheet,
+    ends: (NodeId, NodeId),
+    cell: Rect,
+    share: f64,
+    areas: &Areas,
+) {
+    let (centre, radius) = disc(sheet, cell);
+    let start = centre.moved(0.8 * radius, 0.6 * radius);
+    let x = areas.monitor.left - share * sheet.pick(56.0, 26.0, 24.0);
+    let end = if sheet.is_upright() { xy(x, areas.peers.top) } else { areas.peers.at(0.0, share) };
+    sheet.link(ends, &[start, xy(x, start.y), xy(x, end.y), end], stroke(Paint::Line, 1.4));
+}
+
+fn draw_node(sheet: &mut Sheet, row: &Row, cell: Rect, areas: &Areas) {
+    let (centre, radius) = disc(sheet, cell);
     let link = [centre.moved(radius + 3.0, 0.0), xy(areas.monitor.left, centre.y)];
     sheet.link((row.node, MONITOR), &link, stroke(Paint::Line, 1.4));
     draw_numbered_node(sheet, row.node, centre, radius, Tone::Plain);

@@ -35,7 +35,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         draw_peer_caption(sheet, facts, areas);
     }
 
-    if sheet.is_wide() && facts.peers.len() < 2 {
+    if sheet.is_wide() && facts.peers.len() < 2 && sheet.shows("tokens") {
         let legend = tr!(
             "Each node writes one part of the store, its shard. A takeover gives the shard a higher token."
         );
@@ -80,8 +80,8 @@ fn draw_peer_caption(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         [(node, _)] => tr!("Link from {name} cut", name = LAB.node_in_sentence(node)),
         _ => trn!(count, "{count} link from nodes cut", "{count} links from nodes cut"),
     };
-    let at = areas.peers.at(0.0, if count == 0 { 0.6 } else { 0.4 }).moved(-20.0, 0.0);
-    let style = bold(18.0, Paint::Ink).right().fit(240.0);
+    let at = areas.peers.at(0.0, if count == 0 { 0.6 } else { 0.4 }).moved(-58.0, 0.0);
+    let style = bold(18.0, Paint::Ink).right().fit(204.0);
     sheet.caption(at, tr!("Second opinion"), style, (&note, Tone::Bad));
 }
 
@@ -130,6 +130,7 @@ fn draw_small_card(
 fn draw_shard(sheet: &mut Sheet, row: &Row, cell: Rect, has_failed: bool) {
     let (tone, sign) = match row.writer {
         Some(_) if row.has_late_writes => (Tone::Doubt, Sign::Right),
+        Some(_) if row.is_locked_out => (Tone::Doubt, Sign::Alert),
         Some(SPARE) => (Tone::Special, Sign::Right),
         Some(_) => (Tone::Plain, Sign::Right),
         None if has_failed && !row.is_served => (Tone::Bad, Sign::Wrong),
@@ -138,7 +139,7 @@ fn draw_shard(sheet: &mut Sheet, row: &Row, cell: Rect, has_failed: bool) {
 
     let style = bold(sheet.pick(18.0, 13.0, 13.0), palette(tone).text);
     let label = match row.writer {
-        Some(writer) if sheet.is_upright() => LAB.node_name(writer),
+        Some(writer) if sheet.is_upright() && !row.is_locked_out => LAB.node_name(writer),
         _ => row.writer_label(),
     };
 
@@ -155,7 +156,7 @@ fn draw_shard(sheet: &mut Sheet, row: &Row, cell: Rect, has_failed: bool) {
 
     let note = match row.token {
         _ if row.is_cut_from_store && row.writer.is_none() => tr!("Link cut").into(),
-        0 => String::new(),
+        token if token == 0 || !sheet.shows("tokens") => String::new(),
         token => tr!("Token {token}"),
     };
 

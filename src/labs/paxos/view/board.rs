@@ -77,9 +77,13 @@ impl<'a> Board<'a> {
         }
 
         let count = self.sale.rounds_started - self.rounds.len() as u64;
-        if count > 0 && sheet.is_wide() {
-            let at = xy(6.0, self.areas.board.top - 6.0);
-            sheet.text(at, &tr!("Rounds not shown: {count}"), sheet.note_style(Tone::Quiet));
+        if count > 0 && (sheet.is_wide() || self.report.is_none()) {
+            let at = xy(6.0, self.areas.board.top - sheet.pick(6.0, 23.0, 27.0));
+            sheet.text_if_free(
+                at,
+                &tr!("Rounds not shown: {count}"),
+                sheet.note_style(Tone::Quiet),
+            );
         }
 
         for index in self.rounds.len()..2 {

@@ -85,6 +85,18 @@ pub fn draw_phases(sheet: &mut Sheet, head: Rect, facts: &Facts) {
     );
 }
 
+/// Names the columns of the table, so that a spotlight can point at one phase.
+pub fn name_columns(sheet: &mut Sheet, table: Rect) {
+    let (_, phases) = columns(sheet, table);
+    for (name, column) in ["proposals", "prepare", "commit", "balances"].into_iter().zip(phases) {
+        sheet.part(
+            &[name],
+            Rect { top: table.top + 6.0, bottom: table.bottom - 6.0, ..column },
+            |_| {},
+        );
+    }
+}
+
 pub fn draw_row(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &Facts) {
     let (role, tone) = replica.label();
     let (name, phases) = columns(sheet, card);
@@ -101,7 +113,7 @@ pub fn draw_row(sheet: &mut Sheet, card: Rect, replica: &ReplicaFacts, facts: &F
         phases.map(|it| Rect::from_centre_size(it.centre(), it.width(), height));
     if !replica.counts_votes() {
         sheet.write(
-            proposal.union(&reply),
+            if sheet.is_wide() { commit } else { proposal.union(&reply) },
             Place::Centre,
             &[boxes::title(conduct(replica, facts), Tone::Bad)],
         );

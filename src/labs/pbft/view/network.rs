@@ -103,6 +103,7 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts) {
             .part(&["votes", "vote"], card, |sheet| ballots::draw_row(sheet, card, replica, facts));
         draw_disc(sheet, disc(replica.id), replica);
     }
+    ballots::name_columns(sheet, areas.table);
 }
 
 /// Draws a tile for each reply that a client has received, and for each that it still needs.

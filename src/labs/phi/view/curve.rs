@@ -30,10 +30,17 @@ pub fn draw(sheet: &mut Sheet, facts: &Facts, sender: &Sender, reading: &Reading
     let longest = reading.detector.intervals().fold(timeout.us(), u64::max);
     let length = (longest.min(10 * step) * 21 / 20 / step + 1).max(2) * step;
     let chart = Chart { facts, reading, plot: areas.plot, gaps: areas.gaps, length };
-    chart.draw_model(sheet);
-    chart.draw_phi(sheet, sender.is_suspected);
-    chart.draw_gaps(sheet);
-    chart.draw_levels(sheet);
+    let gaps = Rect { bottom: areas.gaps.bottom + sheet.pick(34.0, 23.0, 23.0), ..areas.gaps };
+    sheet.part(&["gaps"], gaps, |sheet| {
+        if sheet.shows("phi") {
+            chart.draw_model(sheet);
+        }
+        chart.draw_gaps(sheet);
+    });
+    sheet.part(&["suspicion"], areas.plot, |sheet| {
+        chart.draw_phi(sheet, sender.is_suspected);
+        chart.draw_levels(sheet);
+    });
     chart.draw_axis(sheet);
 }
 
@@ -85,10 +92,7 @@ impl Chart<'_> {
             sheet.path(&curve, brush);
         }
 
-        // The line skips the caption of the gaps.
-        for ends in [[now.y, self.plot.bottom], [self.gaps.centre().y, self.gaps.bottom]] {
-            sheet.path(&ends.map(|y| xy(now.x, y)), stroke(Paint::Seen, 2.0).opacity(0.5));
-        }
+        sheet.path(&[now, xy(now.x, self.plot.bottom)], stroke(Paint::Seen, 2.0).opacity(0.5));
 
         // The marker travels, so it may pass over a label.
         sheet.keyed(Key("stream", 0), |sheet| {
@@ -185,7 +189,8 @@ impl Chart<'_> {
         };
 
         // The fixed timeout has taken each longer gap for a crash.
-        for (is_late, paint) in [(false, Paint::Blue), (true, Paint::Bad)] {
+        let late_paint = if sheet.shows("timeout") { Paint::Bad } else { Paint::Blue };
+        for (is_late, paint) in [(false, Paint::Blue), (true, late_paint)] {
             let own = places
                 .iter()
                 .zip(&gaps)
@@ -209,12 +214,12 @@ impl Chart<'_> {
             tr!("Expected: {time}", time = time_text(mean))
         };
 
-        sheet.caption(
-            at,
-            sheet.pick(tr!("Gaps that phi has learned"), tr!("Learned gaps"), tr!("Learned gaps")),
-            style,
-            (&note, Tone::Quiet),
-        );
+        let title = if sheet.shows("phi") {
+            sheet.pick(tr!("Gaps that phi has learned"), tr!("Learned gaps"), tr!("Learned gaps"))
+        } else {
+            tr!("between heartbeats" => "Gaps")
+        };
+        sheet.caption(at, title, style, (&note, Tone::Quiet));
     }
 
     fn draw_axis(&self, sheet: &mut Sheet) {
@@ -229,8 +234,12 @@ impl Chart<'_> {
 
         let y = origin.y + sheet.pick(34.0, 23.0, 23.0);
         let silence = self.reading.silence;
-        let phi = sheet
-            .is_revealed()
+        let now = [self.gaps.centre().y, origin.y].map(|y| xy(self.x(silence.us()), y));
+        sheet.path(&now, stroke(Paint::Seen, 2.0).opacity(0.5));
+
+        let fixed = (self.facts.fixed_timeout, tr!("Fixed timeout"), Tone::Doubt);
+        let fixed = sheet.shows("timeout").then_some(fixed);
+        let phi = (sheet.is_revealed() && sheet.shows("phi"))
             .then(|| (self.facts.patience(self.reading), tr!("Phi"), Tone::Seen));
 
         // The labels of two marks that are close together point away from each other.
@@ -238,9 +247,7 @@ impl Chart<'_> {
         let phi_x = phi.map(|(limit, ..)| self.x(limit.us()));
         let close = phi_x.filter(|x| (x - fixed_x).abs() < 2.6 * size).map(|x| x.midpoint(fixed_x));
 
-        for (limit, name, tone) in
-            [(self.facts.fixed_timeout, tr!("Fixed timeout"), Tone::Doubt)].into_iter().chain(phi)
-        {
+        for (limit, name, tone) in fixed.into_iter().chain(phi) {
             if limit.us() < self.length {
                 let top = xy(self.x(limit.us()), self.gaps.at(0.0, 0.6).y);
                 sheet.path(

@@ -84,7 +84,7 @@ fn draw_node_caption(sheet: &mut Sheet, facts: &Facts, sender: &Sender, cell: Re
     // A slow monitor has not computed this value yet.
     let is_known = sender.is_suspected || facts.monitor == NodeState::Works;
     let (state, tone) = sender.label();
-    let phi = if sheet.is_wide() && is_known {
+    let phi = if sheet.is_wide() && is_known && sheet.shows("suspicion") {
         sender.reading.as_ref().map(|it| tr!("phi {phi}", phi = phi_text(it.phi)))
     } else {
         None
@@ -127,7 +127,6 @@ pub fn draw_verdicts(
 
     for (index, (title, limit, suspects, tone)) in detectors.into_iter().enumerate() {
         let cell = area.cell(index, sheet.pick((1, 2), (1, 2), (2, 1)), sheet.gap());
-        sheet.panel(cell, if suspects { tone } else { Tone::Quiet });
         let verdict = if suspects {
             tr!("Suspects {name}")
         } else if reading.silence > limit && facts.monitor == NodeState::Slow {
@@ -154,6 +153,9 @@ pub fn draw_verdicts(
         }
 
         texts.push(boxes::note(verdict, Tone::Plain));
-        sheet.write(cell.inset(sheet.gap() / 2.0), Place::Centre, &texts);
+        sheet.part(&[["phi", "timeout"][index]], cell, |sheet| {
+            sheet.panel(cell, if suspects { tone } else { Tone::Quiet });
+            sheet.write(cell.inset(sheet.gap() / 2.0), Place::Centre, &texts);
+        });
     }
 }

@@ -134,7 +134,7 @@ fn verdict(sheet: &Sheet, release: &Release, is_worse: bool) -> (String, Tone) {
             Tone::Doubt,
         ),
         _ if release.phase == RolloutPhase::Canary => {
-            (tr!("No clear difference so far").into(), Tone::Quiet)
+            (tr!("No clear difference; waits {time}", time = release.step_duration), Tone::Quiet)
         }
         (_, 0) if release.new_counts.total == 0 && !sheet.scene().failures.is_empty() => {
             (tr!("It omits earlier timeouts").into(), Tone::Quiet)

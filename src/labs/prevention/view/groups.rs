@@ -128,16 +128,17 @@ fn draw_group(sheet: &mut Sheet, areas: &Areas, release: &Release, index: usize)
         ..area.inset(margin * 0.85)
     };
 
-    let is_live = release.phase == RolloutPhase::Canary || release.passed() == Some(3);
-    if is_canary && is_live && release.build.flag != FeatureFlag::None {
+    let is_live = is_canary && release.phase == RolloutPhase::Canary || release.passed() == Some(3);
+    if is_live && release.build.flag != FeatureFlag::None {
         crowd.bottom -= sheet.pick(0.0, 22.0, 22.0);
         let place = if sheet.is_wide() {
             xywh(area.right - 146.0, area.top + 12.0, 130.0, 28.0)
         } else {
             xywh(area.left + margin, crowd.bottom + 3.0, 104.0, 24.0)
         };
-        sheet.part(&[tr!("flag")], place, |sheet| {
-            draw_flag(sheet, place, release.build.flag == FeatureFlag::On)
+        let key = Key("flag", u64::from(!is_canary));
+        sheet.part(&["flag"], place, |sheet| {
+            draw_flag(sheet, key, place, release.build.flag == FeatureFlag::On)
         });
     }
 
@@ -185,7 +186,7 @@ fn draw_server(sheet: &mut Sheet, area: Rect, margin: f64, group: &Group, is_nee
     sheet.text(area.at(0.0, 0.68).moved(margin, 0.0), &text, sheet.note_style(tone));
 }
 
-fn draw_flag(sheet: &mut Sheet, area: Rect, is_on: bool) {
+fn draw_flag(sheet: &mut Sheet, key: Key, area: Rect, is_on: bool) {
     let (state, command, label) = if is_on {
         (tr!("Flag on"), "flag-off", tr!("Turn the flag off"))
     } else {
@@ -193,7 +194,7 @@ fn draw_flag(sheet: &mut Sheet, area: Rect, is_on: bool) {
     };
     sheet.switch(xywh(area.left, area.top, area.height() * 1.7, area.height()).inset(2.0), is_on);
     sheet.text(area.at(0.42, 0.7), state, sheet.note_style(Tone::Plain));
-    sheet.control(Key("flag", 0), area, ClickAction::Do(release_command(command)), label);
+    sheet.control(key, area, ClickAction::Do(release_command(command)), label);
 }
 
 /// Draws a group's users. The crosses show the failing share, not particular users.

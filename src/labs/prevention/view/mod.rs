@@ -9,7 +9,7 @@ mod road;
 
 use faultline_picture::{Point, Rect, Sheet, Subject, Tone, xy, xywh};
 use faultline_sim::language::translate;
-use faultline_sim::{NodeId, World, tr};
+use faultline_sim::{NodeId, Span, World, tr};
 
 use crate::protocol::change::{Build, Change, ReleaseBarrier};
 use crate::protocol::gate::RequestCounts;
@@ -42,6 +42,8 @@ pub struct Release {
     pub new_counts: RequestCounts,
     /// Number of requests per version that the gate needs to pass a version. It can stop one with fewer.
     sample_size: u64,
+    /// The least time for which a version stays at one step of the canary.
+    step_duration: Span,
     /// Number of requests that have failed with a bad version.
     failed_requests: u64,
     /// Whether most of the canary's failures were timeouts, which no change causes.
@@ -175,6 +177,7 @@ impl Release {
             old_counts,
             new_counts,
             sample_size: config.samples,
+            step_duration: config.bake,
             failed_requests,
             has_mostly_timeouts,
         }

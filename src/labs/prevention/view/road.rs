@@ -158,7 +158,12 @@ fn draw_version(sheet: &mut Sheet, tile: Rect, release: &Release) {
 fn barrier_area(sheet: &Sheet, areas: &Areas, index: usize) -> Rect {
     let x = areas.barriers[index];
     if sheet.is_wide() {
-        xywh(x - 30.0, if index < 2 { 52.0 } else { 34.0 }, 240.0, 156.0)
+        xywh(
+            x - 30.0,
+            if index < 2 { 54.0 } else { 34.0 },
+            240.0,
+            if index < 2 { 142.0 } else { 162.0 },
+        )
     } else {
         xywh(x - 40.0, 34.0, 80.0, 80.0)
     }

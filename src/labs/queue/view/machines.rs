@@ -75,12 +75,14 @@ impl Pipeline {
             sheet.card(area, if forgotten.is_some() { Tone::Bad } else { Tone::Plain });
             let title = sheet.title_style(Tone::Plain);
             let note = sheet.note_style(Tone::Quiet);
-            let slot = if sheet.is_wide() {
+            let place = if sheet.shows("outbox") { place } else { tr!("Next order") };
+            let slot = if sheet.is_wide() && sheet.shows("outbox") {
                 self.draw_database(sheet, area, place)
             } else {
                 sheet.text(area.at(0.5, 0.23), &LAB.node_name(SHOP), title.centred());
                 sheet.text(area.at(0.5, 0.9), place, note.centred());
-                Rect::from_centre_size(area.at(0.5, 0.52), 48.0, 36.0)
+                let width = sheet.pick(96.0, 48.0, 48.0);
+                Rect::from_centre_size(area.at(0.5, 0.52), width, 0.75 * width)
             };
 
             match (self.unpublished.first(), forgotten) {

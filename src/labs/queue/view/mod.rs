@@ -249,7 +249,9 @@ impl Subject for Pipeline {
         let areas = sheet.pick(&WIDE, &COMPACT, &UPRIGHT);
         self.draw_shop(sheet, areas.shop);
         self.draw_queue(sheet, areas.queue);
-        self.draw_dead_letters(sheet, areas.queue);
+        if sheet.shows("dead-letters") {
+            self.draw_dead_letters(sheet, areas.queue);
+        }
         for (worker, area) in self.workers.iter().zip(areas.workers) {
             self.draw_worker(sheet, worker, area);
         }

@@ -78,13 +78,13 @@ impl Pipeline {
                 if has_duplicated { Paint::Bad } else { Paint::Wire },
             );
 
-            Self::draw_timeout(sheet, worker, &inbound);
             let at = sheet.pick(
                 [xy(786.0, 54.0), xy(786.0, 466.0)],
                 [xy(330.0, 50.0), xy(336.0, 287.0)],
                 [xy(110.0, 158.0), xy(312.0, 158.0)],
             );
             self.label_delivery(sheet, worker, at[index]);
+            Self::draw_timeout(sheet, worker, &inbound);
             paths.extend([((QUEUE, worker.id), inbound), ((worker.id, WAREHOUSE), outbound)]);
         }
 
@@ -175,6 +175,14 @@ impl Pipeline {
                 };
 
                 sheet.text_if_free(beside, &meaning, bold(15.0, Paint::Seen));
+            } else {
+                let at = match path.last().filter(|_| !sheet.is_upright()) {
+                    Some(end) => {
+                        end.moved(-12.0, if worker.id == WORKERS[0] { -8.0 } else { 16.0 })
+                    }
+                    None => centre.moved(-radius - 5.0, 7.0),
+                };
+                sheet.text_if_free(at, tr!("visibility timeout"), bold(13.0, Paint::Seen).right());
             }
         });
     }

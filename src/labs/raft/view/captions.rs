@@ -49,7 +49,8 @@ fn server_caption(world: &World<Node>, server: &Server, node: &SceneNode) -> Nod
             match (server.leader, server.disk.voted_for, election) {
                 (Some(leader), ..) if !is_misled => NodeCaption::new(tr!("follows {leader}")),
                 (None, Some(vote), _) if vote != node.id => {
-                    NodeCaption::new(tr!("voted for {vote}"))
+                    let short = tr!("vote: {vote}");
+                    NodeCaption { short, ..NodeCaption::new(tr!("voted for {vote}")) }
                 }
                 (Some(leader), ..) if world.condition(leader) == Some(Condition::Up) => {
                     let short = tr!("follows {leader}");

@@ -87,6 +87,10 @@ fn draw_chunk(sheet: &mut Sheet, facts: &Facts, (stripe, disk): (usize, usize), 
     let height = (cell.height() * 0.72).max(18.0);
     let width = (cell.width() * 0.86).min(height * if is_parity { 3.2 } else { 1.45 });
     let area = Rect::from_centre_size(cell.centre(), width, height);
+    if is_parity {
+        sheet.part(&["parity"], area, |_| {});
+    }
+
     let is_source = facts.is_serving
         && stripe == facts.focus
         && facts.stripes[stripe].blocks.contains(&Block::Computable);

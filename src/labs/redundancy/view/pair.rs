@@ -89,6 +89,10 @@ pub fn draw(sheet: &mut Sheet, balancer: Rect, servers: &[Server], storage: &Sha
     for (index, is_on) in storage.switches.into_iter().flatten().enumerate() {
         let (param, label, short) = settings[index];
         let area = areas.switches[index];
+        if !sheet.shows(param) {
+            continue;
+        }
+
         sheet.part(&["toggle"], area, |sheet| {
             let knob = xywh(area.left, area.top, area.height() * 1.7, area.height());
             sheet.switch(knob.inset(2.0), is_on);

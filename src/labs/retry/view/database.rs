@@ -152,11 +152,13 @@ impl Facts {
 
     /// Draws the replies of the last second, while the load is too light to fill the queue.
     fn draw_replies(&self, sheet: &mut Sheet, area: Rect) {
-        let caption = sheet.write(
-            area,
-            Place::TopLeft,
-            &[boxes::note(tr!("Replies sent in the last second"), Tone::Quiet)],
-        );
+        let count = self.duplicates;
+        let repeats = trn!(count, "{count} write executed again", "{count} writes executed again");
+        let texts = [
+            boxes::label(repeats, Tone::Bad),
+            boxes::note(tr!("Replies sent in the last second"), Tone::Quiet),
+        ];
+        let caption = sheet.write(area, Place::TopLeft, &texts[usize::from(count == 0)..]);
 
         let places =
             squares(area.under(caption, sheet.gap() / 2.0), REPLIES_MAX as usize, 48.0, 1.0);
@@ -207,7 +209,8 @@ impl Facts {
         let replies = self.replies.len() as u64;
         if self.pool.waiting() == 0
             && self.capacity > 2 * REPLIES_MAX
-            && (1..=REPLIES_MAX).contains(&replies)
+            && replies <= REPLIES_MAX
+            && replies + self.duplicates > 0
         {
             return self.draw_replies(sheet, tray);
         }

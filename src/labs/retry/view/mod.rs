@@ -81,6 +81,8 @@ pub struct Facts {
     arrivals: Vec<u64>,
     /// The database's replies of the last second, newest first.
     replies: Vec<Look>,
+    /// How often the running database has executed a request again.
+    duplicates: u64,
 }
 
 impl Facts {
@@ -146,6 +148,7 @@ impl Facts {
             executions: tree.executions(),
             arrivals: if has_burst { arrivals::trimmed(arrivals) } else { Vec::new() },
             replies: traffic.replies(DATABASE, path[path.len() - 2], world.now()).collect(),
+            duplicates: world.node(DATABASE).map_or(0, |it| it.mech.store.duplicate_executions),
         }
     }
 

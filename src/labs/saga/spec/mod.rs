@@ -65,6 +65,8 @@ pub struct SagaSpec {
     failed_undos: u64,
     /// The service at which an undo last failed, and the number of that transfer.
     pub last_failed_undo: Option<(NodeId, u64)>,
+    /// Number of times that this undo has failed.
+    pub undo_attempts: u64,
     /// Amount of money missing at the end of the last transfer. The amount still counts as lost while the next transfer
     /// is in progress.
     pub lost_money: i64,
@@ -91,6 +93,7 @@ impl Spec<Node> for SagaSpec {
             undone_transfers: 0,
             failed_undos: 0,
             last_failed_undo: None,
+            undo_attempts: 0,
             lost_money: 0,
             is_money_stranded: false,
             refused_for_insufficient_funds: false,
@@ -113,8 +116,10 @@ impl Spec<Node> for SagaSpec {
                 }
                 Rule::CannotUndo => {
                     self.failed_undos += 1;
-                    self.last_failed_undo =
-                        world.last().node.map(|it| (it, record(world, it).transfer_number));
+                    let undo = world.last().node.map(|it| (it, record(world, it).transfer_number));
+                    self.undo_attempts =
+                        if undo == self.last_failed_undo { self.undo_attempts + 1 } else { 1 };
+                    self.last_failed_undo = undo;
                 }
                 Rule::CarryOut => {
                     let node = world.last().node.expect("the step belongs to a node");

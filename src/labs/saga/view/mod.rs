@@ -7,7 +7,7 @@ mod steps;
 
 use faultline_picture::{Rect, Sheet, Subject, Tone, xywh};
 use faultline_sim::view::DeliveryOutcome;
-use faultline_sim::{Condition, NodeId, World, tr};
+use faultline_sim::{Condition, NodeId, World, tr, trn};
 
 use crate::LAB;
 use crate::protocol::coordinator::{Journal, TransferPhase};
@@ -180,6 +180,11 @@ impl Transfer<'_> {
             (Some(Condition::Paused), _) => (tr!("Is paused"), Tone::Bad),
             (_, TransferPhase::AwaitingOutcome) => (tr!("Waits for the outcome"), Tone::Quiet),
             (_, TransferPhase::Undone | TransferPhase::Committed) => (tr!("Is idle"), Tone::Quiet),
+            (_, TransferPhase::Undoing) if self.step(step).undo == Some(Undo::Failing) => {
+                let count = self.spec.undo_attempts;
+                let text = trn!(count, "Has tried to undo once", "Has tried to undo {count} times");
+                return (text, Tone::Bad);
+            }
             (_, TransferPhase::Undoing) if is_blocked(self.world) || has_timed_out => {
                 return (tr!("Tries to undo step {step}", step = step + 1), Tone::Bad);
             }

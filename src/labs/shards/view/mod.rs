@@ -4,6 +4,7 @@ mod actions;
 mod grid;
 pub mod headlines;
 mod loads;
+mod modulo;
 mod ring;
 
 use std::rc::Rc;
@@ -15,7 +16,7 @@ pub use actions::suggested_actions;
 
 use crate::protocol::customers::Customers;
 use crate::protocol::node::{Node, ROUTER, server_id, server_index};
-use crate::protocol::placement::{Routes, SERVERS, Servers, includes, servers_where};
+use crate::protocol::placement::{Routes, SERVERS, Scheme, Servers, includes, servers_where};
 use crate::protocol::server::State;
 use crate::protocol::variants::Flaw;
 use crate::spec::router;
@@ -212,9 +213,10 @@ fn selected_server(sheet: &Sheet) -> Option<usize> {
 impl Subject for Cluster {
     fn draw(&self, sheet: &mut Sheet) {
         let [customers, loads] = sheet.pick(WIDE, COMPACT, UPRIGHT);
-        sheet.part(&["customers"], customers, |sheet| match self.routes.scheme.shard_size() {
-            Some(_) => self.draw_grid(sheet, customers),
-            None => self.draw_ring(sheet, customers),
+        sheet.part(&["customers"], customers, |sheet| match self.routes.scheme {
+            Scheme::Modulo => self.draw_remainders(sheet, customers),
+            Scheme::Ring { points } => self.draw_ring(sheet, customers, points),
+            Scheme::Pairs | Scheme::Shuffle { .. } => self.draw_grid(sheet, customers),
         });
         sheet.part(&["loads"], loads, |sheet| self.draw_loads(sheet, loads));
     }

@@ -7,7 +7,7 @@ use faultline_sim::{tr, trn};
 
 use super::{Cluster, selected_server};
 use crate::protocol::customers::CUSTOMERS;
-use crate::protocol::placement::{SERVERS, Scheme, includes, members, ring_points};
+use crate::protocol::placement::{SERVERS, includes, members, ring_points};
 
 /// Number of customers that stand side by side on the ring.
 const ROWS: usize = 5;
@@ -28,6 +28,11 @@ fn place(area: Rect, hash: f64, share: f64) -> Point {
     area.centre().moved(radius * libm::cos(angle(hash)), radius * libm::sin(angle(hash)))
 }
 
+/// Returns the hash of a server's first point, at which the server is drawn.
+fn first_point(server: usize) -> f64 {
+    ((server + 1) * (CUSTOMERS / SERVERS)) as f64 - 0.5
+}
+
 /// Returns all customers, each followed by its mirror images on the ring. They share coordinates, so the picture's SVG
 /// compresses better in this order.
 pub fn drawing_order() -> impl Iterator<Item = usize> {
@@ -37,15 +42,14 @@ pub fn drawing_order() -> impl Iterator<Item = usize> {
 }
 
 impl Cluster {
-    pub(super) fn draw_ring(&self, sheet: &mut Sheet, area: Rect) {
+    pub(super) fn draw_ring(&self, sheet: &mut Sheet, area: Rect, points: u64) {
         let radius = area.height() / 2.0;
         sheet.path(
             &arc_points(area.centre(), (radius * 0.845, radius * 0.845), 0.0, TAU),
             stroke(Paint::Surface, radius * 0.18),
         );
-        if let Scheme::Ring { points } = self.routes.scheme {
-            self.draw_points(sheet, area, points);
-        }
+        self.draw_points(sheet, area, points);
+
         let dot = |it: usize| {
             place(area, (it - it % ROWS + ROWS / 2) as f64, 0.78 + 0.033 * (it % ROWS) as f64)
         };
@@ -53,7 +57,7 @@ impl Cluster {
         if let Some(owner) = selected_server(sheet).or(members(self.down & self.routes.live).next())
         {
             let paint = if includes(self.down, owner) { Paint::Doubt } else { Paint::Special };
-            let hub = place(area, (owner as f64 + 0.5) * (CUSTOMERS / SERVERS) as f64, 0.61);
+            let hub = place(area, first_point(owner), 0.61);
             let rays = (0..CUSTOMERS)
                 .filter(|it| includes(self.routes.current[*it], owner))
                 .flat_map(|it| [hub, dot(it)]);
@@ -69,7 +73,7 @@ impl Cluster {
             sheet.text_if_free(at, &note, sheet.note_style(Tone::Doubt).centred());
         }
         for server in 0..SERVERS {
-            let hash = (server as f64 + 0.5) * (CUSTOMERS / SERVERS) as f64;
+            let hash = first_point(server);
             self.draw_server(
                 sheet,
                 server,
@@ -78,10 +82,12 @@ impl Cluster {
             );
         }
         if sheet.is_wide() {
-            self.draw_ring_notes(sheet, area);
+            let rule = trn!(points, "1 point per server", "{points} points per server");
+            sheet.text(area.offset(0.0, 18.0), tr!("Customers"), sheet.note_style(Tone::Quiet));
+            sheet.text(area.offset(0.0, 45.0), &rule, sheet.title_style(Tone::Plain).wrap(150.0));
         }
         if sheet.is_wide() || !has_both_counts {
-            self.draw_moved_count(sheet, area);
+            self.draw_moved_count(sheet, area.centre().moved(0.0, sheet.pick(68.0, 39.0, 39.0)));
         }
     }
 
@@ -135,7 +141,7 @@ impl Cluster {
                 stroke(Paint::Line, 1.2)
             };
 
-            sheet.path(&[place(area, to, 0.74), place(area, to, 0.99)], stroke(Paint::Line, 1.2));
+            sheet.path(&[place(area, to, 0.7), place(area, to, 0.99)], stroke(Paint::Ink, 2.0));
             if to - from > 8.0 {
                 sheet.arrow(
                     &arc_points(
@@ -151,20 +157,7 @@ impl Cluster {
         }
     }
 
-    fn draw_ring_notes(&self, sheet: &mut Sheet, area: Rect) {
-        let rule = match self.routes.scheme {
-            Scheme::Ring { points } => {
-                trn!(points, "1 point per server", "{points} points per server")
-            }
-            _ if self.routes.live == 0 => String::new(),
-            _ => tr!("hash modulo {count}", count = self.routes.live.count_ones()),
-        };
-
-        sheet.text(area.offset(0.0, 18.0), tr!("Customers"), sheet.note_style(Tone::Quiet));
-        sheet.text(area.offset(0.0, 45.0), &rule, sheet.title_style(Tone::Plain).wrap(150.0));
-    }
-
-    fn draw_moved_count(&self, sheet: &mut Sheet, area: Rect) {
+    pub(super) fn draw_moved_count(&self, sheet: &mut Sheet, at: Point) {
         // The bars lack the customers whose batches reach no running server.
         let loads = members(!self.down).map(|it| self.loads[it]);
         let inherited: u32 = loads.map(|it| it.total - it.own - it.hot).sum();
@@ -176,11 +169,7 @@ impl Cluster {
                 count = self.routes.moved.len()
             );
 
-            sheet.text_if_free(
-                area.centre().moved(0.0, sheet.pick(68.0, 39.0, 39.0)),
-                &moved,
-                sheet.title_style(Tone::Doubt).centred(),
-            );
+            sheet.text_if_free(at, &moved, sheet.title_style(Tone::Doubt).centred());
         }
     }
 }

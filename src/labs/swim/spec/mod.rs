@@ -257,7 +257,11 @@ impl Spec<Node> for SwimSpec {
     }
 
     fn drawing(&self, world: &World<Node>, requests: &RequestLog) -> Option<Drawing> {
-        let facts = view::Facts::new(world, &self.gossip_trace, requests.service());
+        // A member sends at the end of each period.
+        let periods = (self.periods.elapsed_milliperiods(world.now()) / 1_000).max(1);
+        let turns = periods * world.roster().ids().len() as u64;
+        let load = (world.messages_sent() + turns / 2) / turns;
+        let facts = view::Facts::new(world, &self.gossip_trace, requests.service(), load);
         Some(faultline_picture::drawing(facts))
     }
 

@@ -31,6 +31,8 @@ pub struct Facts {
     pub detour: Option<IndirectProbe>,
     is_all_to_all: bool,
     period: Span,
+    /// The mean number of messages that a member has sent in a period.
+    load: u64,
     service: Service,
 }
 
@@ -55,7 +57,7 @@ pub struct Member {
 }
 
 impl Facts {
-    pub fn new(world: &World<Node>, trace: &GossipTrace, service: Service) -> Facts {
+    pub fn new(world: &World<Node>, trace: &GossipTrace, service: Service, load: u64) -> Facts {
         let ids = world.roster().ids();
         let member = |(&node, ping): (&NodeId, &Option<(NodeId, PingResult)>)| {
             let is_running = world.condition(node) == Some(Condition::Up);
@@ -137,6 +139,7 @@ impl Facts {
             detour: detour.filter(|it| !it.helpers.is_empty()),
             is_all_to_all: world.config().all_to_all,
             period: world.config().period,
+            load,
             service,
         }
     }

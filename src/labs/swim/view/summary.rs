@@ -2,7 +2,7 @@
 
 use faultline_picture::heartbeats::draw_users;
 use faultline_picture::{Sheet, Tone, bold, palette, regular};
-use faultline_sim::tr;
+use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
 use super::{Facts, Member};
@@ -90,20 +90,17 @@ fn caption(facts: &Facts) -> (String, String, Tone) {
         return (title, tr!("What do the running members believe?").into(), Tone::Plain);
     }
 
-    let period = facts.period;
+    let Facts { period, load, .. } = *facts;
+    let load = trn!(
+        load,
+        "Each has sent about {load} message per {period}.",
+        "Each has sent about {load} messages per {period}."
+    );
     if facts.is_all_to_all {
-        return (
-            tr!("Heartbeats to everyone").into(),
-            tr!("Running members send them every {period}."),
-            Tone::Special,
-        );
+        return (tr!("Heartbeats to everyone").into(), load, Tone::Special);
     }
     let Some(detour) = &facts.detour else {
-        return (
-            tr!("Members ping each other").into(),
-            tr!("A healthy member pings one other every {period}."),
-            Tone::Special,
-        );
+        return (tr!("Members ping each other").into(), load, Tone::Special);
     };
 
     let prober = LAB.node_name(detour.prober);

@@ -154,6 +154,11 @@ impl Server {
         self.waiting.front().is_some_and(|request| request.deadline < now)
     }
 
+    /// Returns the number of requests at the front of the queue whose callers have stopped waiting.
+    pub fn abandoned_requests(&self, now: Time) -> usize {
+        self.waiting.partition_point(|request| request.deadline < now)
+    }
+
     /// Returns the number of threads that work on a request whose caller has stopped waiting.
     pub fn wasted_threads(&self, now: Time) -> usize {
         self.jobs.values().filter(|job| job.request.deadline < now).count()

@@ -9,7 +9,9 @@ mod traffic;
 
 use faultline_kit::path::stage::format_with_separators;
 use faultline_sim::faults::FaultRecord;
-use faultline_sim::stage::{Drawing, Edge, Graph, GraphSlot, NodeCard, NodeGroup, Sign, Tone};
+use faultline_sim::stage::{
+    Drawing, Edge, Graph, GraphSlot, NodeCard, NodeGroup, Sign, Tone, WaitingRequests,
+};
 use faultline_sim::{Condition, Input, NodeId, Ppm, Time, World, tr, trn};
 
 use crate::protocol::language::{Call, Clauses, DesignPartKind, Part, Policy};
@@ -97,6 +99,7 @@ fn node_card(world: &World<Node>, traffic: &Traffic, part: &Part, id: NodeId) ->
         notes: vec![tr!("crashed").into()],
         details: Vec::new(),
         gauge: None,
+        queue: WaitingRequests::default(),
         tone: Tone::Bad,
         sign: None,
         requests_per_second: traffic.rate_sent_to(world, id),
@@ -251,6 +254,14 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
     if *clauses != call.clauses && labels.iter().all(|label| designed.contains(label)) {
         labels.push(tr!("changed").into());
     }
+    let bulkhead = labelled_clauses(clauses).find(|it| it.0 == Some(Mechanism::Bulkhead));
+    if let Some((_, name)) = bulkhead.filter(|_| fired.contains(&Mechanism::Bulkhead)) {
+        for label in labels.iter_mut().filter(|it| **it == name) {
+            *label = tr!("{bulkhead}: full", bulkhead = name);
+        }
+    } else if fired.contains(&Mechanism::Timeout) && to.nodes().any(|id| answers_late(world, id)) {
+        labels.push(tr!("late answers").into());
+    }
     if is_open {
         labels.insert(0, tr!("breaker open").into());
     }
@@ -264,6 +275,14 @@ fn call_edge(world: &World<Node>, traffic: &Traffic, call: &Call) -> Edge {
         _ => Tone::Special,
     };
     Edge { from: from.id, to: to.id, labels, calls_per_second: calls, tone }
+}
+
+/// Returns whether a running server works on a request whose caller has given up.
+fn answers_late(world: &World<Node>, id: NodeId) -> bool {
+    let now = world.clock(id).unwrap_or_default();
+    let role = world.node(id).map(|it| &it.role);
+    world.condition(id) == Some(Condition::Up)
+        && matches!(role, Some(Role::Server(server)) if server.wasted_threads(now) > 0)
 }
 
 /// Returns the labels of a call's current clauses, which a command may have changed. A queue's call has none.
@@ -365,6 +384,8 @@ fn show_threads(card: &mut NodeCard, server: &Server, now: Time) {
     card.gauge = Some((busy as u64, threads as u64));
 
     if waiting > 0 {
+        let abandoned = server.abandoned_requests(now);
+        card.queue = WaitingRequests { all: waiting, abandoned };
         card.notes = vec![
             tr!("{busy} busy, {waiting} waiting"),
             tr!("{waiting} waiting"),
