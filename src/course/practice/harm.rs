@@ -8,6 +8,9 @@ use super::{Harm, Question, derive};
 /// The time between two moments at which the runs are compared.
 const SAMPLE_INTERVAL: Span = Span::from_ms(20);
 
+/// How far the same event may lie apart in two runs whose messages have drawn other delays.
+const HARM_TOLERANCE: Span = Span::from_ms(20);
+
 /// The moment at which the runs with and without a mistake stop.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct VisibleHarm {
@@ -18,6 +21,32 @@ pub struct VisibleHarm {
 }
 
 impl Question {
+    /// Moves the question to the like decision at which its harm occurs, if its own is harmless. The answer stays the
+    /// same. Stored work names the original step, so only the question that is asked moves.
+    pub(super) fn moved_to_harm(self) -> Question {
+        let Some(Harm::At(harm)) = self.trap.map(|it| it.harm) else { return self };
+        let is_at_harm = |time: Time| time.0.abs_diff(harm.0) <= HARM_TOLERANCE.us();
+        let rules = &self.decision.choices[self.answer].0;
+
+        let mut player = derive::start(&self.script, false);
+        loop {
+            let (facts, step) = (player.run().next_facts(), player.run().next_step());
+            if player.advance().is_none() {
+                return self;
+            }
+
+            let run = player.run();
+            if let Some(facts) = facts.filter(|it| it.decision == self.facts.decision)
+                && step >= self.step
+                && run.next_step() > step
+                && is_at_harm(run.now())
+                && rules.iter().any(|it| run.has_fired(it))
+            {
+                return Question { step, time: run.now(), facts, ..self };
+            }
+        }
+    }
+
     /// Returns when the mistake's harm is in the picture, or `None` for a look-alike.
     ///
     /// A total stays worse after the users have recovered. So its moment is the last one at which the most users fail

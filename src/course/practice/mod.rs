@@ -178,12 +178,14 @@ impl Round {
 
     /// Returns what the learner is asked, in order. No two neighbours are about the same mistake.
     pub fn turns(&self) -> Vec<Turn> {
-        let graded =
-            |index: usize| Turn { question: self.questions[index].clone(), index: Some(index) };
+        let graded = |index: usize| Turn {
+            question: self.questions[index].clone().moved_to_harm(),
+            index: Some(index),
+        };
         let mut turns: Vec<Turn> = self.asking_order().into_iter().map(graded).collect();
 
         if let Some(spacer) = &self.spacer {
-            turns.insert(1, Turn { question: spacer.clone(), index: None });
+            turns.insert(1, Turn { question: spacer.clone().moved_to_harm(), index: None });
         }
         turns
     }

@@ -135,7 +135,7 @@ impl Component for Player {
 
     fn update(&mut self, _ctx: &Context<Player>, (side, msg): (usize, Msg)) -> bool {
         self.note_focus(&msg);
-        let is_slice = matches!(msg, Msg::Comparison(ComparisonMsg::RunTimeSlice));
+        let is_slice = matches!(msg, Msg::Comparison(crate::state::ComparisonMsg::RunTimeSlice));
         // A late message may come from a run of a comparison that has closed.
         if side < self.views.len() {
             self.handle(side, msg);

@@ -154,8 +154,7 @@ fn describe_difference(first: &mut Side, other: &mut Side) -> Option<Difference>
 
     // A run that has not been computed up to this time may still produce the same step, so there is no difference to
     // report yet.
-    let known =
-        |own: Option<Time>, side: &Side| own.is_some() || side.computed_until() > time;
+    let known = |own: Option<Time>, side: &Side| own.is_some() || side.computed_until() > time;
     if !known(times[0], first) || !known(times[1], other) {
         return None;
     }

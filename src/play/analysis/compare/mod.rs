@@ -363,13 +363,7 @@ impl Side {
     }
 
     fn from_session(name: String, what: String, session: Session) -> Side {
-        Side {
-            name,
-            what,
-            session,
-            matching_steps: 0,
-            first_difference: None,
-        }
+        Side { name, what, session, matching_steps: 0, first_difference: None }
     }
 
     /// Returns this side's session.

@@ -33,8 +33,8 @@ impl Acted {
         let mut copy = session.copy();
         let steps: Vec<_> = inputs.iter().filter_map(|it| copy.step_at(*it)).collect();
 
-        copy.seek_step(inputs[0]);
-        let earlier = CheckedHeadline::candidates(copy.lab(), copy.run(), &copy.scene());
+        let before = session.run_before(session.input_at(inputs[0])?);
+        let earlier = CheckedHeadline::candidates(session.lab(), &*before, &before.scene());
         Some(Acted {
             key,
             headline: tell_steps(session.lab(), &steps),

@@ -32,6 +32,7 @@ pub(super) struct Event {
     /// The command that the step has applied, if any.
     pub command: Option<Rc<str>>,
     pub decisions: Vec<Decision>,
+    pub changes_rival_leaders: bool,
 }
 
 /// The decisions of a run, up to the scanner's clock.
@@ -70,8 +71,7 @@ impl Decisions {
         self.seen.clear();
         self.firings = Firings::default();
 
-        // Prevents "The database restarts. The gateway gives up.", which blames the repair for the outage's last calls.
-        // Case: retry `an-outage-is-not-told-again-after-its-repair`.
+        // A repair is not to blame for the outage's last calls. Case: retry `an-outage-is-not-told-again-after-its-repair`.
         let is_of_outage = |it: Time| it >= self.input_time && time.since(it) <= OUTAGE_MEMORY;
         let recent = self.latest.iter().filter(|(_, it)| is_repair && is_of_outage(**it));
         self.outage = recent.map(|(key, _)| *key).collect();
@@ -79,14 +79,13 @@ impl Decisions {
 
     /// Records the decisions of a step, and returns whether any of them is new.
     pub fn observe(&mut self, event: &Event) -> bool {
-        let Event { step, mark, command, decisions } = event;
+        let Event { step, mark, command, decisions, changes_rival_leaders } = event;
         if mark.kind == MarkKind::Input {
             self.input_time = mark.time;
         }
         let Some(node) = mark.node else { return false };
 
-        // Prevents "n1 restarts" at time zero, because a node starts and restarts with the same rule.
-        // Case: raft `the-first-start-is-no-restart`.
+        // A node starts and restarts with the same rule. Case: raft `the-first-start-is-no-restart`.
         if mark.kind == MarkKind::Start {
             return false;
         }
@@ -103,8 +102,7 @@ impl Decisions {
             };
             let Some(forms) = line.forms else { continue };
 
-            // Prevents "n2 commits it" for another entry than the learner's write.
-            // Case: raft `a-write-in-the-minority-is-never-committed`.
+            // "n2 commits it" must be the learner's write. Case: raft `a-write-in-the-minority-is-never-committed`.
             if line.is_routine && requests.is_empty() && command.is_none() {
                 continue;
             }
@@ -112,14 +110,15 @@ impl Decisions {
             let sentence = forms[0];
             let previous_time = self.latest.insert((sentence, node), mark.time);
 
-            // Prevents "n1 adds … to its log" six times in one moment, for a script's burst of writes.
-            // Case: raft `a-burst-of-writes-is-told-together`.
+            // Prevents "n1 adds … to its log" six times in one moment. Case: raft `a-burst-of-writes-is-told-together`.
             if command.is_some() && previous_time == Some(mark.time) {
                 continue;
             }
 
             let is_new = if requests.is_empty() {
-                !self.outage.contains(&(sentence, node)) && self.seen.insert((sentence, None))
+                // Each rival's rise and fall is news. Case: bully `a-second-winner-is-told`.
+                let own = changes_rival_leaders.then_some(node.number().into());
+                !self.outage.contains(&(sentence, node)) && self.seen.insert((sentence, own))
             } else {
                 requests.iter().filter(|it| self.seen.insert((sentence, Some(it.id)))).count() > 0
             };
@@ -138,6 +137,7 @@ impl Decisions {
                 forms,
                 commands,
                 is_new,
+                changes_state: mark.turning,
                 repeats_change: mark.turning && previous_time.is_some_and(is_earlier),
             });
         }

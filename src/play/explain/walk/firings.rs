@@ -32,7 +32,8 @@ pub(super) struct Firing {
     pub commands: Vec<Rc<str>>,
     /// Whether the firing is told for its own sake, and not only as a cause.
     pub is_new: bool,
-    /// Whether the node's state has changed, and the node has decided the same before, since the last action.
+    pub changes_state: bool,
+    /// Whether the node's state has changed, and a node has decided the same before, since the last action.
     pub repeats_change: bool,
 }
 
@@ -89,8 +90,7 @@ impl Firings {
             }
         };
 
-        // Prevents "The gateway waits, and retries" twice in a row, once as news and once as a cause.
-        // Case: retry `a-cause-is-not-repeated`.
+        // Prevents a sentence as news, and again as a cause. Case: retry `a-cause-is-not-repeated`.
         let mut sentences = Vec::new();
         groups.retain(|group| {
             let sentence =
@@ -177,8 +177,7 @@ impl Firings {
     ) -> Group {
         let firing = &self[id];
         let mut group = Group { members: vec![id], arguments: self.arguments(session, id) };
-        let has_plural = firing.forms[0] != firing.forms[1];
-        if !has_plural {
+        if firing.forms[0] == firing.forms[1] {
             return group;
         }
 
@@ -187,7 +186,13 @@ impl Firings {
         for other in self.ids(start).take_while(|it| self[*it].time <= firing.time + INTERVAL) {
             // Prevents "n1 commits the entry" before "n2 and n3 store it", because a group has the time of its last node.
             // Case: raft `an-entry-is-stored-before-it-is-committed`.
-            if effect.is_some_and(|effect| self[other].step >= effect) {
+            // Nor may a member have moved on. Case: bully `a-node-that-follows-no-longer-gives-way`.
+            let is_own = |it: &FiringId| {
+                self[*it].node == self[other].node && self[*it].step < self[other].step
+            };
+            let has_moved_on =
+                self[other].changes_state && other > id && group.members.iter().any(is_own);
+            if has_moved_on || effect.is_some_and(|effect| self[other].step >= effect) {
                 break;
             }
 
@@ -215,9 +220,7 @@ impl Firings {
     }
 
     fn nodes_of(&self, group: &Group) -> Vec<NodeId> {
-        let mut nodes: Vec<NodeId> = group.members.iter().map(|it| self[*it].node).collect();
-        nodes.sort();
-        nodes
+        BTreeSet::from_iter(group.members.iter().map(|it| self[*it].node)).into_iter().collect()
     }
 
     /// Replays a firing, and returns the values that its sentence shows.
@@ -255,11 +258,9 @@ impl Firings {
         let mut arguments = group.arguments.clone();
         arguments.insert(0, ("nodes", self.nodes_of(group).into()));
 
-        let [one, several] = latest.forms;
-        let template = if one == several {
-            translate(one)
-        } else {
-            translate_plural(one, several, count as u64)
+        let template = match latest.forms {
+            [one, several] if one == several => translate(one),
+            [one, several] => translate_plural(one, several, count as u64),
         };
         let claim = Claim::new(latest.rule, arguments);
         let headline = CheckedHeadline::filled(lab, Priority::Notable, template, &claim);

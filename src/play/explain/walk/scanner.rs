@@ -191,7 +191,8 @@ impl Scanner {
 
         let decisions =
             if self.decisions.has_sentences() { self.copy.run().decisions() } else { Vec::new() };
-        Event { step, mark, command, decisions }
+        let changes_rival_leaders = self.copy.leadership().changes_rivals(step);
+        Event { step, mark, command, decisions, changes_rival_leaders }
     }
 
     /// Ends the walk of the previous action, and begins that of these simultaneous inputs.
@@ -263,8 +264,7 @@ impl Scanner {
 
         if let Some((begin, end)) = latest.filter(|_| is_confirmed)
             && is_due(end)
-            // Prevents "The system fails. The system works again." in one moment.
-            // Case: detectors `a-failure-without-duration-has-no-recovery`.
+            // A failure and its end never share a moment. Case: detectors `a-failure-without-duration-has-no-recovery`.
             && begin < end
             && scene.time <= end + CHANGE_MAX
             && self.since_action.ids.insert("served_again")
