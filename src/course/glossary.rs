@@ -73,7 +73,7 @@ const FAULT_TERMS: &[Term] = &[
         "fault",
         "A cause that may do harm: a crash, a cut cable, a bug in the code.",
         AVIZIENIS_CITATION,
-        &[],
+        &["progression"],
     ),
     cited_term(
         "fault tolerance",
@@ -250,6 +250,11 @@ const REQUEST_TERMS: &[Term] = &[
         &["breaker"],
     ),
     common_term(
+        "half-open",
+        "The state in which a circuit breaker lets a few calls through, to test whether the service has recovered.",
+        &["breaker"],
+    ),
+    common_term(
         "retry",
         "Sending a request again after it fails. This helps with transient faults, but makes an overload worse.",
         &["retry"],
@@ -370,6 +375,11 @@ const DETECTION_TERMS: &[Term] = &[
         "Das, Gupta and Motivala 2002",
         &["swim"],
     ),
+    common_term(
+        "gossip",
+        "Each member passes news to a few others, who pass it on, until all members have it.",
+        &["swim"],
+    ),
     common_term("liveness check", "Asks whether a process should be restarted.", &["health"]),
     common_term(
         "readiness check",
@@ -457,6 +467,11 @@ const COORDINATION_TERMS: &[Term] = &[
         "three-phase commit",
         "An extra round lets participants decide without a crashed coordinator. During a partition, they may decide differently.",
         &["commit"],
+    ),
+    common_term(
+        "compensating transaction",
+        "A step of a saga that reverses the effect of an earlier step, such as a refund for a payment.",
+        &["saga"],
     ),
     common_term(
         "heuristic decision",

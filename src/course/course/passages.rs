@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use serde::Deserialize;
 
-use super::search::{QUERY_LENGTH_MAX, stem, words};
+use super::search::{stems, words};
 
 /// Maximum number of results.
 const RESULTS_MAX: usize = 12;
@@ -37,10 +37,9 @@ impl Passages {
     }
 
     /// Returns the passages that contain the query as a phrase or, if none does, all of its words. Those that have it
-    /// in their title come first, and then those that have it most often.
+    /// in their title come first, and then those that have it most often. The changelog comes last.
     pub fn search(&self, query: &str) -> Vec<&Passage> {
-        let query: String = query.chars().take(QUERY_LENGTH_MAX).collect();
-        let stems: Vec<_> = words(&query).map(|word| stem(&word).to_owned()).collect();
+        let stems = stems(query);
         let find = |phrase_length: usize| {
             let count = |words: &[String]| {
                 let times = |phrase: &[String]| {
@@ -56,7 +55,8 @@ impl Passages {
 
             let mut found: Vec<_> = self.0.iter().filter(|it| count(&it.1) > 0).collect();
             found.sort_by_cached_key(|it| {
-                Reverse((count(&words(&it.0.title).collect::<Vec<_>>()), count(&it.1)))
+                let in_title = count(&words(&it.0.title).collect::<Vec<_>>());
+                (it.0.address.contains("changelog"), Reverse((in_title, count(&it.1))))
             });
             found.into_iter().take(RESULTS_MAX).map(|it| &it.0).collect::<Vec<_>>()
         };

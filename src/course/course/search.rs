@@ -1,80 +1,144 @@
 //! Finds labs, lessons, challenges and glossary terms by their words.
 
+use std::cmp::Reverse;
+
 use crate::glossary::{self, Term};
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
 use faultline_sim::language::{is_ideographic, translate};
-use faultline_sim::tr;
+use faultline_sim::{SharedSort, tr};
 
 use super::tasks;
 
 /// Maximum length of a query, in characters. The rest is ignored.
 pub const QUERY_LENGTH_MAX: usize = 100;
 
-/// What a query has found. In each list, matches by name come first.
+/// Maximum number of definitions above the other results.
+const DEFINITIONS_MAX: usize = 2;
+
+/// Words that join the parts of a question, and select nothing.
+const FILLERS: &str =
+    "a an and are between difference do does how in is of or the to v versus vs what why";
+
+/// What a query has found, in the order of the page. In each list, matches by name come first.
 #[derive(Debug, Default, PartialEq)]
 pub struct Matches {
+    /// The terms that the query names.
+    pub definitions: Vec<Term>,
     /// The labs that match, or that demonstrate a term whose name does.
     pub labs: Vec<&'static Listing>,
     /// The lessons and challenges whose title matches, or whose lab matches by its title or by a term.
     pub tasks: Vec<&'static Listed>,
-    /// The terms whose name or definition matches.
+    /// The other terms whose name or definition matches.
     pub terms: Vec<Term>,
 }
 
-/// Returns the entries in which each word of the query begins a word. Case, punctuation and plurals do not matter.
+/// Returns the entries that have each word of the query, or whose whole name is in the query. The order of the words,
+/// case, punctuation, plurals, and spaces within a compound do not matter.
 ///
-/// If there are none, synonyms are tried, and then entries that have only half of a phrase without spaces.
+/// If there are none, an entry needs only half of a phrase without spaces, and a word may have a typo. If there are
+/// still none, the first word that finds something decides.
 pub fn search(query: &str) -> Matches {
+    let stems = stems(query);
+    let whole = [false, true].map(|is_lenient| Query { stems: stems.clone(), is_lenient });
+    let words = stems.iter().map(|it| Query { stems: vec![it.clone()], is_lenient: false });
+
+    let mut found = whole.into_iter().chain(words).map(|query| find(&query));
+    found.find(|it| *it != Matches::default()).unwrap_or_default()
+}
+
+/// Returns the stems of a query's words, in the course's terms and without fillers.
+pub(super) fn stems(query: &str) -> Vec<String> {
     let query: String = query.chars().take(QUERY_LENGTH_MAX).map(plain_letter).collect();
-    let reworded = with_course_terms(&query);
-    [(&query, 100), (&reworded, 100), (&reworded, 50)]
-        .into_iter()
-        .map(|(query, percent)| find(query, percent))
-        .find(|it| !(it.labs.is_empty() && it.tasks.is_empty() && it.terms.is_empty()))
-        .unwrap_or_default()
+    let letters: Vec<char> = with_course_terms(&query).chars().collect();
+    // A change of script separates words, as in `raft选举`.
+    let runs = letters.chunk_by(|one, next| is_ideographic(*one) == is_ideographic(*next));
+    let query: String = runs.flat_map(|run| run.iter().chain(&[' '])).collect();
+    significant_words(&query).map(|word| stem(&word).to_owned()).collect()
+}
+
+fn significant_words(text: &str) -> impl Iterator<Item = String> {
+    words(text).filter(|word| FILLERS.split(' ').all(|it| it != word))
 }
 
 fn with_course_terms(query: &str) -> String {
+    let english =
+        "2pc=two-phase commit; 3pc=three-phase commit; pbft=pbft; bft=byzantine; quiz=be the node";
     // Translators: not shown. Pairs of a word that people search for and the course's term. List your language's own.
-    let synonyms =
+    let own =
         tr!("synonyms for the search" => "throttling=load shedding; feature flag=feature toggle");
-    let synonyms: String = synonyms.chars().map(plain_letter).collect();
+    let synonyms: String = [own, english].join(";").chars().map(plain_letter).collect();
     let mut pairs = synonyms.split([';', '；']).filter_map(|pair| pair.split_once('='));
     let pair = pairs.find(|(word, _)| !word.trim().is_empty() && query.contains(word.trim()));
     pair.map_or(query.into(), |(word, term)| query.replacen(word.trim(), term.trim(), 1))
 }
 
-/// `percent` is the share of each ideographic phrase that an entry must contain.
-fn find(query: &str, percent: usize) -> Matches {
-    let letters: Vec<char> = query.chars().collect();
-    // A change of script separates words, as in `raft选举`.
-    let runs = letters.chunk_by(|one, next| is_ideographic(*one) == is_ideographic(*next));
-    let query: String = runs.flat_map(|run| run.iter().chain(&[' '])).collect();
-    let stems: Vec<String> = words(&query).map(|word| stem(&word).to_owned()).collect();
-    let has = |texts: &[&str]| {
-        let words: Vec<String> =
-            texts.iter().flat_map(|text| [*text, translate(text)]).flat_map(words).collect();
-        !stems.is_empty() && stems.iter().all(|stem| has_stem(&words, stem, percent))
-    };
+struct Query {
+    stems: Vec<String>,
+    is_lenient: bool,
+}
 
-    let terms = glossary::chapters().into_iter().flat_map(|(_, terms)| terms);
-    let terms = ranked(terms, |it| has(&[it.name]), |it| has(&[it.name, it.means]));
-    let shows_term = |id| terms.iter().any(|term| term.labs.contains(&id) && has(&[term.name]));
+impl Query {
+    /// Returns whether these texts, in English or translated, have each word of the query.
+    fn is_in(&self, texts: &[&str]) -> bool {
+        let texts = texts.iter().flat_map(|text| [*text, translate(text)]);
+        !self.stems.is_empty()
+            && self.covers(&texts.flat_map(words).collect::<Vec<_>>(), &self.stems)
+    }
+
+    /// Returns the number of words of a name if the query has them all, and otherwise zero.
+    fn length_of_name(&self, name: &str) -> usize {
+        let length = |name| {
+            let name: Vec<_> = significant_words(name).map(|it| stem(&it).to_owned()).collect();
+            if self.covers(&self.stems, &name) { name.len() } else { 0 }
+        };
+        length(name).max(length(translate(name)))
+    }
+
+    /// Returns whether each stem begins one of the words. Two neighbours may be written as one, on either side.
+    fn covers(&self, words: &[String], stems: &[String]) -> bool {
+        let words: Vec<_> =
+            words.iter().cloned().chain(words.windows(2).map(<[_]>::concat)).collect();
+        let has = |stem: &str| has_stem(&words, stem, self.is_lenient);
+        let is_joined =
+            |index: usize| stems.get(index..index + 2).is_some_and(|it| has(&it.concat()));
+        (0..stems.len()).all(|it| has(&stems[it]) || is_joined(it) || it > 0 && is_joined(it - 1))
+    }
+
+    /// Returns how well a name matches: 2 if it has the query's words and no others, 1 if one contains the other.
+    fn rank(&self, name: &str) -> usize {
+        usize::from(self.is_in(&[name])) + usize::from(self.length_of_name(name) > 0)
+    }
+}
+
+fn find(query: &Query) -> Matches {
+    let all = glossary::chapters().into_iter().flat_map(|(_, terms)| terms);
+    let rank_of = |it: &Term| 10 * query.rank(it.name) + query.length_of_name(it.name);
+    let mut terms = ranked(all, rank_of, |it| query.is_in(&[it.name, it.means]));
+
+    // If the query is one term, the terms within it are no answer.
+    let best = terms.first().map_or(0, |it| query.rank(it.name));
+    let named: Vec<Term> =
+        terms.iter().copied().filter(|it| query.rank(it.name) >= best.max(1)).collect();
+    let definitions = terms.drain(..named.len().min(DEFINITIONS_MAX)).collect();
+
+    let shows_term = |id| named.iter().any(|term| term.labs.contains(&id));
     let labs = ranked(
         catalogue::listing().iter(),
-        |it| has(&[it.id, it.title]),
-        |it| has(&[it.id, it.title, it.section, it.tagline, it.summary]) || shows_term(it.id),
+        |it| query.rank(it.title).max(query.rank(it.id)),
+        |it| {
+            query.is_in(&[it.id, it.title, it.section, it.tagline, it.summary]) || shows_term(it.id)
+        },
     );
 
     let title_of =
         |id| catalogue::listing().iter().find(|lab| lab.id == id).map_or("", |lab| lab.title);
     let tasks = ranked(
         tasks(),
-        |it| has(&[it.title]),
-        |it| has(&[it.title, it.topic, title_of(it.topic)]) || shows_term(it.topic),
+        |it| usize::from(query.is_in(&[it.title])),
+        |it| query.is_in(&[it.title, it.topic, title_of(it.topic)]) || shows_term(it.topic),
     );
-    Matches { labs, tasks, terms }
+    Matches { definitions, labs, tasks, terms }
 }
 
 pub(super) fn words(text: &str) -> impl Iterator<Item = String> {
@@ -92,11 +156,13 @@ fn plain_letter(letter: char) -> char {
 
 /// Ideographic scripts have no spaces between words, so a match can begin anywhere in them, and a phrase is looked up
 /// by its pairs of characters.
-fn has_stem(words: &[String], stem: &str, percent: usize) -> bool {
+fn has_stem(words: &[String], stem: &str, is_lenient: bool) -> bool {
+    let is_typo = |word: &str| {
+        is_lenient && stem.len() > 5 && strsim::osa_distance(self::stem(word), stem) == 1
+    };
     let has = |part: &str| {
-        words
-            .iter()
-            .any(|it| it.starts_with(part) || it.contains(is_ideographic) && it.contains(part))
+        let is_within = |word: &str| word.contains(is_ideographic) && word.contains(part);
+        words.iter().any(|it| it.starts_with(part) || is_within(it) || is_typo(it))
     };
 
     let letters: Vec<char> = stem.chars().filter(|it| is_ideographic(*it)).collect();
@@ -110,21 +176,23 @@ fn has_stem(words: &[String], stem: &str, percent: usize) -> bool {
             is_found[index..index + 2].fill(true);
         }
     }
-    is_found.iter().filter(|it| **it).count() * 100 >= letters.len() * percent
+    is_found.iter().filter(|it| **it).count() * if is_lenient { 2 } else { 1 } >= letters.len()
 }
 
 /// Removes an ending, so that `retries` finds `retry`, and `linearizability` finds `linearizable`.
-pub(super) fn stem(word: &str) -> &str {
+fn stem(word: &str) -> &str {
     let endings = ["ility", "ency", "ence", "ies", "ing", "es", "s", "y"];
     endings.iter().filter_map(|it| word.strip_suffix(it)).find(|it| it.len() >= 4).unwrap_or(word)
 }
 
+/// Returns the items that have a rank, the highest first, and then the other matches.
 fn ranked<T>(
     all: impl Iterator<Item = T>,
-    is_named: impl Fn(&T) -> bool,
+    rank: impl Fn(&T) -> usize,
     is_match: impl Fn(&T) -> bool,
 ) -> Vec<T> {
-    let (mut named, others): (Vec<T>, Vec<T>) = all.filter(is_match).partition(is_named);
-    named.extend(others);
-    named
+    let mut found: Vec<_> =
+        all.map(|it| (rank(&it), it)).filter(|it| it.0 > 0 || is_match(&it.1)).collect();
+    found.shared_sort_by_key(|it| Reverse(it.0));
+    found.into_iter().map(|it| it.1).collect()
 }

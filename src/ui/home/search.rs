@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use faultline_course::course::{Item, Passages, Record, search};
+use faultline_course::glossary::Term;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
@@ -43,8 +44,8 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
         }
     }
 
-    let summary = match matches.labs.len() + matches.tasks.len() + matches.terms.len() + pages.len()
-    {
+    let term_count = matches.definitions.len() + matches.terms.len();
+    let summary = match matches.labs.len() + matches.tasks.len() + term_count + pages.len() {
         _ if passages.is_none() => "…".into(),
         0 => tr!("Nothing matches. Try fewer or shorter words.").into(),
         count => trn!(count, "There is {count} result.", "There are {count} results."),
@@ -55,18 +56,19 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
         let lab = it.lab().map_or("", |lab| translate(lab.title));
         render_match(it.address(), translate(it.title()), &format!("{} · {lab}", kind(it)))
     });
-    let terms = matches.terms.iter().map(|it| {
+    let render_term = |it: &Term| {
         render_match(format!("#/glossary/{}", it.id()), translate(it.name), translate(it.means))
-    });
+    };
 
     html! {
         <>
             <p class="soft" role="status">{ summary }</p>
             <div class="course">
+                { render_list(tr!("Definitions"), matches.definitions.iter().map(render_term).collect()) }
                 { render_tiles(tr!("Labs"), 1, tiles.collect(), html! {}) }
                 { render_list(tr!("Lessons and challenges"), tasks.collect()) }
                 { render_list(tr!("Manual and chapters"), pages) }
-                { render_list(tr!("Glossary"), terms.collect()) }
+                { render_list(tr!("Glossary"), matches.terms.iter().map(render_term).collect()) }
             </div>
         </>
     }

@@ -19,5 +19,6 @@ mod progress;
 mod properties;
 mod reasons;
 mod regrading;
+mod search;
 mod store;
 mod submit;
