@@ -10,7 +10,7 @@ const REMOTE_KEYS = { PageDown: "next", PageUp: "prev", b: "togglePause", B: "to
 const ARROW_KEYS = { ArrowRight: "next", ArrowLeft: "prev" };
 
 /** Selector of the pictures and controls that use the arrow keys themselves. `src/ui/remote.rs` has the same list. */
-const ARROW_USERS = `.stage, [data-plot], [data-chip], input, textarea, select, .cm-content, .menu,
+const ARROW_USERS = `.stage, [data-plot], [data-chip], input:not(.hands *), textarea, select, .cm-content, .menu,
   [role=tab], [role=slider], [role=separator]`;
 
 /** @type {Record<string, string>} A figure's picture has no use for the arrow keys. */

@@ -117,12 +117,7 @@ impl RunDisplay {
         }
     }
 
-    fn update_scene(&mut self, session: &Session, selection: Selection, hides_answer: bool) {
-        let mut scene = session.scene();
-        if hides_answer {
-            scene.is_concealed = true;
-        }
-
+    fn update_scene(&mut self, session: &Session, mut scene: Scene, selection: Selection) {
         match selection {
             Selection::Link(from, to) => {
                 faultline_picture::graph::add_edge_labels(
@@ -180,8 +175,12 @@ impl Controller {
             self.playback.story_travel().is_some() && self.story_caption().is_some();
         let solved = self.host.as_ref().and_then(|host| host.solved_headline());
         let session = self.runs.sides()[side].session();
+        let mut scene = session.scene();
+        scene.is_concealed = hides_answer;
+        scene.hidden_parts = self.followed_story().map(|it| it.hidden()).unwrap_or_default();
+
         let display = &mut self.displays[side];
-        display.update_scene(session, self.selection.selection_in(side), hides_answer);
+        display.update_scene(session, scene, self.selection.selection_in(side));
         display.update_presses(session);
 
         let here = (session.run_id(), session.position(), session.clock());

@@ -2,7 +2,7 @@
 
 use faultline_kit::Setup;
 use faultline_play::Session;
-use faultline_play::explain::walk::Moment;
+use faultline_play::explain::walk::{Moment, Source};
 use faultline_play::story::{Caption, NextMove, Story, StoryAddress, StoryProgress};
 use faultline_sim::language::join_sentences;
 use faultline_sim::stage::SuggestedAction;
@@ -22,7 +22,7 @@ const WORD_MS: f64 = 250.0;
 /// The learner's choices that outlast a visit.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Preferences {
-    /// Whether the learner last chose *Explore*.
+    /// Whether the learner last chose *Explore*. That outlasts a reload of their run, but not a link to a lab.
     pub explores: bool,
     /// Whether the learner has selected something, which the hint invites them to do.
     pub has_seen_hint: bool,
@@ -52,7 +52,7 @@ impl StoryState {
         let is_offered = matches!(request, StoryRequest::BeginAt(_))
             || host.is_none_or(|host| host.options().offers_setup);
 
-        preferences.explores &= !matches!(request, StoryRequest::BeginAt(_));
+        preferences.explores &= !request.is_bare();
         let progress = match request {
             StoryRequest::BeginAt(stop @ 1..) => open_at(stop, session),
             StoryRequest::Resume(address) if host.is_none() => {
@@ -71,21 +71,13 @@ impl StoryState {
         };
 
         let shows_hint = request.is_bare() && !preferences.has_seen_hint;
-        let state = StoryState {
+        StoryState {
             has_bar: progress.is_some() && request != StoryRequest::None && host.is_none(),
             progress,
             shows_hint,
             is_first_visit: shows_hint,
             preferences,
-        };
-
-        if request == StoryRequest::Begin
-            && state.is_explored()
-            && let Some(setup) = state.playground(session)
-        {
-            session.begin_with(setup).expect("each lab's tests start its playground");
         }
-        state
     }
 
     /// Returns the setup with which *Explore* begins, unless the session shows an unchanged run with that setup.
@@ -153,6 +145,15 @@ impl Controller {
     pub fn has_left_story(&self) -> bool {
         let has_begun = self.story_with_bar().is_some_and(|it| it.position() > 0);
         has_begun && !self.story.is_explored() && self.followed_story().is_none()
+    }
+
+    /// Returns whether a speaker's own action has interrupted the story, and if so, whether its walk has been told.
+    pub fn detour_in_talk(&self) -> Option<bool> {
+        let is_detour = self.environment.is_presenting
+            && self.story_with_bar().is_some()
+            && !self.story.is_explored()
+            && self.followed_story().is_none();
+        is_detour.then(|| self.displays[0].moment().is_some_and(|it| it.source == Source::Outcome))
     }
 
     /// Returns the story's progress, if the story has a bar of its own, even one that is hidden.

@@ -129,6 +129,10 @@ impl Controller {
             return self.notifier.announce(tr!("The story ends here."));
         }
 
+        if direction == Direction::Forward && self.detour_in_talk() == Some(true) {
+            return self.handle_story(crate::StoryMsg::Explore(false));
+        }
+
         let session = self.session(0);
         let now = self.runs.clock();
         let caption = match direction {

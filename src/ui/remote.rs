@@ -7,7 +7,7 @@ use crate::route::is_framed;
 use crate::settings::Theme;
 
 /// Selector of the pictures and controls that use the arrow keys themselves. `assets/frame/keys.js` has the same list.
-const ARROW_USERS: &str = ".stage, [data-plot], [data-chip], input, textarea, select, .cm-content, .menu, \
+const ARROW_USERS: &str = ".stage, [data-plot], [data-chip], input:not(.hands *), textarea, select, .cm-content, .menu, \
     [role=tab], [role=slider], [role=separator]";
 
 /// Returns whether a speaker is presenting, which the projector theme implies.

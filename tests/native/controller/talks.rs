@@ -58,3 +58,21 @@ fn a_speaker_who_acts_can_go_beyond_stop() {
     turn_page(&mut player);
     assert!(player.clock() > Time(1_000_000));
 }
+
+#[test]
+fn a_clicker_tells_what_follows_a_speakers_action_and_returns_to_the_story() {
+    let mut player = Player::open("/lab/raft?stop=3", PRESENTING);
+    let stop = sentence(&player).to_string();
+    player.act("crash leader");
+    assert_eq!(player.controller.detour_in_talk(), Some(false));
+
+    let mut headlines = Vec::new();
+    while player.controller.detour_in_talk() == Some(false) {
+        turn_page(&mut player);
+        headlines.push(player.headline());
+    }
+    assert!(headlines.contains(&"become_leader"), "{headlines:?}");
+
+    turn_page(&mut player);
+    assert_eq!((player.controller.detour_in_talk(), sentence(&player)), (None, stop.as_str()));
+}
