@@ -3,6 +3,9 @@
 //! The browser may deny some calls, such as storage in a third-party frame or the clipboard without permission. The
 //! page then continues without the feature.
 
+use std::pin::pin;
+use std::task::{Context, Waker};
+
 use std::cell::Cell;
 
 use gloo_events::{EventListener, EventListenerOptions};
@@ -546,13 +549,18 @@ pub fn is_in_frame() -> bool {
 /// Calls back with `true` before the page is printed, and with `false` afterwards.
 pub fn on_print(handler: impl Fn(bool) + Clone + 'static) -> [EventListener; 2] {
     let after = handler.clone();
+    let before = move |_: &_| {
+        handler(true);
+        // The browser prints as soon as this returns, whereas Yew would spread a long render over several tasks.
+        _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
+    };
     [
-        EventListener::new(&window(), "beforeprint", move |_| handler(true)),
+        EventListener::new(&window(), "beforeprint", before),
         EventListener::new(&window(), "afterprint", move |_| after(false)),
     ]
 }
 
-/// Opens the browser's print dialog.
+/// Opens the browser's print dialog. Call it from a listener, and not during a component's update, because it renders.
 pub fn print() {
     // Does nothing in a sandboxed frame that may not open dialogs.
     let _ = window().print();

@@ -245,7 +245,14 @@ impl Player {
         let network = self.manual_view(|views| views.network_line);
         let plain = AuthorText::new(caption.unwrap_or_default()).to_plain();
         let has_hint = self.controller.explores_with_hint() && browser::has_mouse();
-        let is_told = caption.is_some() || network.is_some() || has_hint;
+        let detour = self.controller.detour_in_talk().map(|is_told| {
+            if is_told {
+                tr!("The next press returns to the story.")
+            } else {
+                tr!("The next presses show what follows, and then return to the story.")
+            }
+        });
+        let is_told = caption.is_some() || network.is_some() || has_hint || detour.is_some();
         html! {
             <div class={classes!("subtitle", is_told.then_some("told"))}>
                 if let Some(text) = caption.filter(
@@ -254,6 +261,7 @@ impl Player {
                     <p role="status" title={plain}>{ render_prose(text) }</p>
                 }
                 if has_hint { <p class="invitation">{ invitation() }</p> }
+                if let Some(detour) = detour { <p class="detour">{ detour }</p> }
                 { network }
                 <div class="unseen">{ self.render_live_region() }</div>
             </div>

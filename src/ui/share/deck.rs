@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_events::EventListener;
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -44,8 +45,6 @@ struct DeckForm {
     is_story: bool,
     pages: Result<Rc<Vec<Page>>, String>,
     progress: Progress,
-    /// The pages in the document, from which the browser prints.
-    printed: Option<Element>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -60,7 +59,6 @@ enum DeckMsg {
     ChooseStory(bool),
     Save,
     Finished(Progress),
-    Print,
 }
 
 impl Component for DeckForm {
@@ -88,11 +86,7 @@ impl Component for DeckForm {
                     DeckMsg::Finished(if is_saved { Progress::Saved } else { Progress::Failed })
                 });
             }
-            (DeckMsg::Print, Ok(pages)) => {
-                self.printed = self.printed.take().or_else(|| add_printed_pages(&pages));
-                browser::print();
-            }
-            (DeckMsg::Save | DeckMsg::Print, _) => {}
+            (DeckMsg::Save, _) => {}
         }
         true
     }
@@ -114,6 +108,9 @@ impl Component for DeckForm {
             }
         };
 
+        let pages = self.pages.clone();
+        let print = move |_| _ = pages.as_ref().map(|it| print(it));
+
         html! {
             <div class="deck-form stack">
                 if ctx.props().run.is_some() {
@@ -125,7 +122,7 @@ impl Component for DeckForm {
                 }
                 <div class="row">
                     { button(tr!("Save slides"), " .pptx", ctx.link().callback(|_| DeckMsg::Save)) }
-                    { button(tr!("Print slides"), " .pdf", ctx.link().callback(|_| DeckMsg::Print)) }
+                    { button(tr!("Print slides"), " .pdf", print.into()) }
                 </div>
                 <p role="status">{ self.status(ctx) }</p>
                 <p class="soft small">
@@ -150,7 +147,7 @@ impl DeckForm {
             Some(script) if !is_story => deck::of_run(script, &url_of),
             _ => deck::of_story(sources.lab, &url_of),
         };
-        DeckForm { is_story, pages: pages.map(Rc::new), progress: Progress::Idle, printed: None }
+        DeckForm { is_story, pages: pages.map(Rc::new), progress: Progress::Idle }
     }
 
     fn file_name(&self, ctx: &Context<DeckForm>) -> String {
@@ -189,15 +186,6 @@ impl DeckForm {
     }
 }
 
-impl Drop for DeckForm {
-    fn drop(&mut self) {
-        if let Some(pages) = &self.printed {
-            pages.remove();
-            browser::set_root_attribute("data-deck", None);
-        }
-    }
-}
-
 async fn save(name: &str, pages: &[Page]) -> Option<()> {
     let mut drawn = Vec::new();
     for page in pages {
@@ -208,6 +196,17 @@ async fn save(name: &str, pages: &[Page]) -> Option<()> {
     let file = Uint8Array::from(pptx::write(&drawn, &language).as_slice());
     download_blob(name, &create_blob(pptx::MEDIA_TYPE, &file)?);
     Some(())
+}
+
+/// Prints the pages, and then takes them out of the document, so that the next printout is that of the page again.
+fn print(pages: &[Page]) {
+    let Some(element) = add_printed_pages(pages) else { return };
+    let remove = move |_: &_| {
+        element.remove();
+        browser::set_root_attribute("data-deck", None);
+    };
+    EventListener::once(&browser::window(), "afterprint", remove).forget();
+    browser::print();
 }
 
 /// Adds the pages to the document. While they are there, `paper.css` prints nothing else.
@@ -221,6 +220,7 @@ fn add_printed_pages(pages: &[Page]) -> Option<Element> {
         format!("<section><h2>{title}</h2>{}<p>{}{link}</p></section>", page.svg, page.time)
     };
 
+    browser::query_selector(".deck-pages").inspect(|earlier| earlier.remove());
     let element = browser::document().create_element("div").ok()?;
     element.set_class_name("deck-pages");
     element.set_inner_html(&pages.iter().map(section).collect::<String>());

@@ -54,8 +54,13 @@ pub fn write(pages: &[(&Page, Vec<u8>)], language: &str) -> Vec<u8> {
     package.add_part(&layout_link.1, "presentationml.slideLayout", &layout(), &layout_links);
     package.add_part(&theme_link.1, "theme", include_str!("theme.xml"), &[]);
 
+    let properties_link = ("presProps", "/ppt/presProps.xml".to_string());
+    let properties =
+        r#"<presentationPr xmlns="http://schemas.openxmlformats.org/presentationml/2006/main"/>"#;
+    package.add_part(&properties_link.1, "presentationml.presProps", properties, &[]);
+
     let main = "/ppt/presentation.xml";
-    let links = [slide_links, vec![master_link, theme_link]].concat();
+    let links = [slide_links, vec![master_link, theme_link, properties_link]].concat();
     package.add_part(main, "presentationml.presentation.main", &presentation(pages.len()), &links);
     package.add_links("/", &[("officeDocument", main.into())]);
     package.finish()

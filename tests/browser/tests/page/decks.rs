@@ -59,12 +59,14 @@ fn a_story_is_saved_and_printed_from_the_teachers_notes() {
     page.click("Print slides…");
     assert_eq!(printed_page_count(&page, A4_INCHES), sentences.len() as u64);
 
+    assert_eq!(page.eval("!document.querySelector('.deck-pages')"), true, "the notes print again");
+
+    page.click("Print slides…");
     let pdf = page.send_cdp_command("Page.printToPDF", serde_json::json!({}));
     assert_eq!(page.eval(&format!("atob({}).includes('/lab/raft?stop=16)')", pdf["data"])), true);
 
     page.goto_url(link(&slides[4]).unwrap());
     page.wait_for_text(&sentences[4]);
-    assert_eq!(page.eval("document.querySelector('.deck-pages')"), serde_json::Value::Null);
 }
 
 #[test]

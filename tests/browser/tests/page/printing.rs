@@ -23,12 +23,27 @@ fn visible_classes(page: &Page, selectors: &[&str]) -> Vec<String> {
     serde_json::from_value(seen).expect("they are names")
 }
 
+/// Describes the sheet: the servers within the picture, the messages within the diagram, and the other visible parts.
+const SHEET_JS: &str = "(() => {
+    const within = (css, frame) => [...document.querySelectorAll(css)].filter(it => {
+        const [part, room] = [it, document.querySelector(frame)].map(it => it.getBoundingClientRect());
+        return part.left >= room.left && part.right <= room.right && part.top >= room.top && part.bottom <= room.bottom;
+    });
+    const parts = document.querySelectorAll('.paper-head, .paper-foot, .qr, .lamps, header.bar, .transport, .dock');
+    return {
+        nodes: within('.stage [data-node^=n]', '.stage').map(it => it.dataset.node).sort(),
+        messages: within('.diagram-surface .slant', '.diagram-surface').length,
+        parts: [...parts].filter(it => it.checkVisibility()).map(it => it.classList[0]),
+    };
+})()";
+
 #[test]
 fn a_lab_prints_on_one_sheet_with_a_qr_code() {
     let acts = (0..30).map(|index| format!("{}5@{}", ["k", "r"][index % 2], 1_000 + 300 * index));
     let acts = acts.collect::<Vec<_>>().join("~");
 
-    for route in ["#/lab/raft?seed=42".to_string(), format!("#/lab/bully?f={acts}~e@12000&at=400")]
+    for route in
+        ["#/lab/raft?seed=42&at=300".to_string(), format!("#/lab/bully?f={acts}~e@12000&at=400")]
     {
         let page = Page::open(&route);
         page.wait_until(
@@ -38,32 +53,22 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
              (performance.getEntriesByType('resource').map(({ name }) => name))",
         );
 
-        assert_eq!(
-            (printed_page_count(&page, A4_INCHES), printed_page_count(&page, US_LETTER_INCHES)),
-            (1, 1),
-            "{route}"
-        );
+        // The browser tells this listener when it has laid the page out for paper.
+        page.eval(&format!(
+            "(matchMedia('print').onchange = it => it.matches && (window.sheet = {SHEET_JS}), 0)"
+        ));
+        for paper in [A4_INCHES, US_LETTER_INCHES] {
+            assert_eq!(printed_page_count(&page, paper), 1, "{route}");
+            let sheet = page.eval("window.sheet");
+            assert_eq!(sheet["nodes"], json!(["n1", "n2", "n3", "n4", "n5"]), "{route}");
+            assert!(sheet["messages"].as_u64() > Some(0), "{route}: {sheet}");
+            assert_eq!(
+                sheet["parts"],
+                json!(["paper-head", "paper-foot", "qr", "lamps"]),
+                "{route}"
+            );
+        }
 
-        page.eval("dispatchEvent(new Event('beforeprint'))");
-        page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "print" }));
-        page.wait_until("the sheet", "!!document.querySelector('.paper-foot .qr')");
-
-        let parts = ["lamps", "stage", "diagram-surface", "paper-head", "paper-foot", "qr"];
-        let classes: Vec<String> = parts.iter().map(|part| format!(".{part}")).collect();
-        let classes: Vec<&str> = classes.iter().map(String::as_str).collect();
-        let mut there = visible_classes(&page, &classes);
-        there.sort();
-
-        let mut all = parts.to_vec();
-        all.sort();
-        assert_eq!(there, all, "{route}");
-        assert_eq!(
-            visible_classes(&page, &["header.bar", ".transport", ".dock", ".side", ".toasts"]),
-            [""; 0]
-        );
-
-        page.send_cdp_command("Emulation.setEmulatedMedia", json!({ "media": "" }));
-        page.eval("dispatchEvent(new Event('afterprint'))");
         page.wait_until("the page as it was", "!document.querySelector('.paper-foot')");
         page.wait_for_control("Play");
     }
