@@ -39,6 +39,8 @@ pub fn xz(bytes: &[u8]) -> Result<Vec<u8>> {
     // WebAssembly and text have no alignment, so the previous byte predicts more than the position does.
     options.lzma_options.pb = 0;
     options.lzma_options.lc = 4;
+    // The longest matches take more time to find, and save 25 kB.
+    options.lzma_options.nice_len = 273;
     // The decompressor supports no other kind of checksum.
     options.set_check_sum_type(CheckType::Crc32);
     let mut packed = XzWriter::new(Vec::new(), options)?;
