@@ -181,6 +181,9 @@ impl Component for App {
                     self.page_key += 1;
                 }
                 self.route = route;
+                if !self.route.is_embedded() {
+                    self.route.theme().unwrap_or(self.settings.theme).apply();
+                }
                 language::apply(&self.route);
                 self.is_page_shown = false;
                 if browser::document().has_focus() == Ok(true) {

@@ -61,6 +61,8 @@ pub struct LessonSummary {
     pub solved_tasks: usize,
     /// The number of tasks that were completed by showing the solution.
     pub solutions_shown: usize,
+    /// The card's index and the heading of each task whose goals have not been reached.
+    pub skipped_tasks: Vec<(usize, String)>,
 }
 
 impl Spotlight {

@@ -96,6 +96,8 @@ pub enum Move {
     Next,
     /// Go to the previous card.
     Back,
+    /// Go to the card with this index.
+    To(usize),
     /// Restart the current card.
     Again,
     /// Restart the current task and play its solution.
@@ -164,7 +166,7 @@ impl LessonPlayer {
     /// Performs a navigation command. Returns the new session to display, or `None` if the move is not possible.
     pub fn go(&mut self, to: Move) -> Result<Option<Session>, String> {
         match to {
-            Move::Next | Move::Back => {
+            Move::Next | Move::Back | Move::To(_) => {
                 let Some(index) = self.neighbour(to) else { return Ok(None) };
                 self.card_index = index;
                 self.hints_revealed = 0;
@@ -200,6 +202,11 @@ impl LessonPlayer {
             perform_all(&solution, &mut session).map_err(|(_, why)| why)?;
         }
         Ok(Some(session))
+    }
+
+    /// Returns the setup of the current card's run.
+    pub fn setup(&self) -> &faultline_kit::Setup {
+        &self.card.script.setup
     }
 
     /// Returns to the first card, and clears all cards. The graded work stays. Returns the new session to display.

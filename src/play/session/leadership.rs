@@ -80,6 +80,14 @@ impl Leadership {
         last.and_then(|last| self.0.get(last)).copied().unwrap_or_default()
     }
 
+    /// Returns whether a step has made or removed a leader beside another.
+    pub fn changes_rivals(&self, step: StepIndex) -> bool {
+        let index = self.0.partition_point(|it| it.step < step);
+        let before = index.checked_sub(1).and_then(|it| self.0.get(it)).map_or(0, |it| it.leaders);
+        let after = self.0.get(index).filter(|it| it.step == step).map_or(before, |it| it.leaders);
+        before != after && before.max(after) > 1
+    }
+
     pub fn tally_at(&self, time: Time) -> Tally {
         self.at(time).tally_at(time)
     }

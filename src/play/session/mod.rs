@@ -58,8 +58,8 @@ pub use outcome::{
 };
 pub use pacing::{Rhythm, Segment};
 pub(crate) use recast::Recast;
-pub use replay::{KnownRun, PastActions};
 pub(crate) use replay::Replay;
+pub use replay::{KnownRun, PastActions};
 pub(crate) use runs::recording_line;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;

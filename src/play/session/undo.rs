@@ -88,8 +88,9 @@ impl Session {
     pub fn can_undo(&self) -> bool {
         let here = self.position();
         let mut past = self.inputs().take_while(|recorded| recorded.step < here);
+        let is_free = |made: &Recorded| made.step >= self.fixed_until.0;
         self.undo_target_run().is_some()
-            || past.any(|made| !made.is_scripted() || made.input.is_fault())
+            || past.any(|made| is_free(made) && (!made.is_scripted() || made.input.is_fault()))
     }
 
     /// Makes the actions so far a part of [opening this run](Session::open_run), so that one undo returns to the

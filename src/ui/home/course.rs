@@ -44,6 +44,10 @@ pub fn Course(CourseProps { path, progress, shows_ending }: &CourseProps) -> Htm
         text
     });
 
+    let is_recap_open = use_state(|| false);
+    let shows_recap = *shows_ending || *is_recap_open;
+    let toggle_recap = move |_| is_recap_open.set(!*is_recap_open);
+
     let steps = path.steps();
     let done = steps.iter().filter(|it| progress.is_finished(**it)).count();
 
@@ -61,6 +65,11 @@ pub fn Course(CourseProps { path, progress, shows_ending }: &CourseProps) -> Htm
                         ) }
                     </p>
                 </div>
+                if !*shows_ending && !is_searching {
+                    <button type="button" class="button" aria-expanded={shows_recap.to_string()} onclick={toggle_recap}>
+                        { Icon::Book.html() }{ tr!("Recap and practice") }
+                    </button>
+                }
                 <span class="row progress key" aria-hidden="true">
                     <i class="finished" />
                     { tr!("progress" => "Finished") }
@@ -86,7 +95,7 @@ pub fn Course(CourseProps { path, progress, shows_ending }: &CourseProps) -> Htm
             if is_searching {
                 <Results query={(*query).clone()} progress={progress.clone()} />
             } else {
-                if *shows_ending { <Ending path={*path} progress={progress.clone()} /> }
+                if shows_recap { <Ending path={*path} progress={progress.clone()} /> }
                 <div class="course path">{ render_groups(path, progress) }</div>
             }
         </section>

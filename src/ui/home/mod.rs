@@ -71,11 +71,11 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
         use_state(|| if browser::IS_BROWSER { progress::load() } else { Record::default() });
     let chosen = target.as_deref().and_then(Path::find);
     let lab = target.as_deref().and_then(find_listing).map(|it| it.id);
-    // Like *Next*, the page leaves the learner's path for an item that is not on it.
+    // Like *Next*, *Continue* leaves the learner's path once they have worked on an item that is not on it.
     let latest = Path::all().items().into_iter().find(|it| progress.latest == Some(it.id()));
     let own = progress::path();
-    let item = lab.map(Item::Story).or(latest);
-    let path = chosen.unwrap_or_else(|| item.map_or(own, |it| own.through(it)));
+    let followed = chosen.unwrap_or_else(|| latest.map_or(own, |it| own.through(it)));
+    let path = lab.map_or(followed, |it| followed.through(Item::Story(it)));
     let shows_ending = chosen.is_some_and(|it| it.is_finished(&progress));
     use_effect_with((chosen, lab), move |&(chosen, lab)| {
         if let Some(path) = chosen {
@@ -122,7 +122,7 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
             </div>
             <main>
                 <div class="top night"><Hero /></div>
-                { render_entry_points(path, &progress) }
+                { render_entry_points(followed, &progress) }
                 { learner::render_learner(&progress) }
                 <Course {path} {shows_ending} progress={(*progress).clone()} />
                 { outages::render_outage_row(&progress) }

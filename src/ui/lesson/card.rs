@@ -78,7 +78,8 @@ pub fn render_card(
                     lesson.shows_ending(),
                     lesson.guide.host.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review)),
                     // A package has its own button, which also begins a new attempt.
-                    (lesson.shows_ending() && !is_framed()).then(|| link.callback(|_| LessonMsg::StartOver))
+                    (lesson.shows_ending() && !is_framed()).then(|| link.callback(|_| LessonMsg::StartOver)),
+                    &link.callback(|card| LessonMsg::Navigate(Move::To(card)))
                 ) }
             } else if lesson.shows_ending() {
                 { classroom::render_recap(&lesson.recap) }
@@ -341,11 +342,11 @@ fn task_view(task: &TaskView, lab: &'static Lab, lesson: &Lesson, link: &Link) -
                         </button>
                     }
                 </div>
-                if is_open && lesson.guide.host.is_holding_run() {
-                    <p class="soft small" role="status">
+                <p class="soft small run-waits" role="status">
+                    if is_open && lesson.guide.host.is_holding_run() {
                         { tr!("Timing may matter here, so the run waits. Act again, or press Play.") }
-                    </p>
-                }
+                    }
+                </p>
             </div>
             if let Some(seeds) = &task.seeds { { seed_check_status(seeds, lesson, go(Move::Failed)) } }
             if let Some(trouble) = &task.trouble { <p class="notice" role="alert">{ trouble }</p> }
@@ -448,10 +449,17 @@ fn render_navigation(
     link: &Link,
 ) -> Html {
     let view = &lesson.card;
-    let go = |to: Move| link.callback(move |_: MouseEvent| LessonMsg::Navigate(to));
-    let show_ending = |shows| link.callback(move |_: MouseEvent| LessonMsg::ShowEnding(shows));
-    let back = if lesson.shows_ending() { show_ending(false) } else { go(Move::Back) };
-    let next = if view.is_last { show_ending(true) } else { go(Move::Next) };
+    // The second click of a double click would land on the next card's button.
+    let once = |msg: fn() -> LessonMsg| {
+        link.batch_callback(move |event: MouseEvent| (event.detail() < 2).then(msg))
+    };
+    let forward = once(|| LessonMsg::Navigate(Move::Next));
+    let next = if view.is_last { once(|| LessonMsg::ShowEnding(true)) } else { forward.clone() };
+    let back = if lesson.shows_ending() {
+        link.callback(|_| LessonMsg::ShowEnding(false))
+    } else {
+        link.callback(|_| LessonMsg::Navigate(Move::Back))
+    };
     let submit = link.callback(|_: MouseEvent| LessonMsg::SetSubmitDialogOpen(true));
 
     let is_assigned =
@@ -473,7 +481,10 @@ fn render_navigation(
                 <button type="button" class="button main" onclick={submit}>{ tr!("Submit your work") }</button>
             }
             if !view.is_done && !view.is_last && view.task.is_some() {
-                <button type="button" class="button quiet" onclick={go(Move::Next)}>{ tr!("Skip this task") }</button>
+                <button type="button" class="button quiet" onclick={forward}>{ tr!("Skip this task") }</button>
+            }
+            if let Some(pane) = lesson.pane().filter(|_| !lesson.shows_ending()) {
+                { pane.render_switch(view, &link.callback(LessonMsg::ShowPane)) }
             }
         </nav>
     }

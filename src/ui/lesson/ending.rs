@@ -16,6 +16,7 @@ pub fn render_summary(
     is_step: bool,
     review: Option<Callback<MouseEvent>>,
     start_over: Option<Callback<MouseEvent>>,
+    open_card: &Callback<usize>,
 ) -> Html {
     let LessonSummary {
         recap,
@@ -24,6 +25,7 @@ pub fn render_summary(
         task_count: tasks,
         solved_tasks: solved,
         solutions_shown: shown,
+        skipped_tasks,
     } = ending;
 
     let scores = [
@@ -48,6 +50,11 @@ pub fn render_summary(
             }
             if let Some(onclick) = review {
                 <button type="button" class="button" {onclick}>{ tr!("Try the missed questions again") }</button>
+            }
+            for (card, title) in skipped_tasks.iter().filter(|_| !is_challenge).cloned() {
+                <button type="button" class="button" onclick={open_card.reform(move |_| card)}>
+                    { tr!("Skipped task: {title}") }
+                </button>
             }
             if right < questions { <p class="small">{ tr!("The score counts only your first answers.") }</p> }
             if !recap.is_empty() {

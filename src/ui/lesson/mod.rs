@@ -19,6 +19,7 @@ mod gradebook;
 mod guide;
 mod hints;
 mod packages;
+mod pane;
 mod practice;
 mod report;
 mod shift;
@@ -42,7 +43,7 @@ use faultline_course::lesson::{
     Move, Screen, TaskView,
 };
 use faultline_course::practice::is_request;
-use faultline_kit::Lab;
+use faultline_kit::{Lab, Setup};
 use faultline_play::Session;
 use faultline_play::jobs::run_serialized;
 use faultline_play::script::values;
@@ -67,6 +68,7 @@ use classroom::{Classroom, ClassroomMsg, PresenterAction};
 use custom::lesson_text;
 pub use grade::GRADE;
 use guide::Guide;
+use pane::Pane;
 use report::ScoreReport;
 pub use shift::SHIFT;
 use submission::WorkStore;
@@ -148,6 +150,7 @@ pub struct Lesson {
     is_submitting: bool,
     /// The current card's contents.
     card: CardView,
+    pane: Pane,
     /// The recap for a class, which need not solve the last task.
     recap: Vec<String>,
     /// The first mistake in the conditions of a teacher's lesson.
@@ -187,6 +190,7 @@ pub enum LessonMsg {
     StartOver,
     /// Moves from the last card to the summary, or back.
     ShowEnding(bool),
+    ShowPane(Pane),
     /// Plays the learner's try to its verdict.
     RunToVerdict,
     /// Reveals the next hint.
@@ -209,6 +213,13 @@ pub enum LessonMsg {
 impl Lesson {
     fn shows_ending(&self) -> bool {
         self.guide.host.lesson().shows_ending()
+    }
+
+    /// Returns the pane that a phone shows. A class and an assignment have layouts of their own.
+    fn pane(&self) -> Option<Pane> {
+        let is_assignment = self.card.task.as_ref().is_some_and(|it| it.is_assignment);
+        let has_panes = self.classroom.is_none() && !is_assignment && !self.guide.offers_editor();
+        has_panes.then(|| if self.shows_ending() { Pane::Card } else { self.pane })
     }
 
     /// Returns the lesson's explanation of the goal with this index, or else of the missed goal.
@@ -279,6 +290,7 @@ impl Component for Lesson {
             work_store: Rc::new(work_store),
             is_submitting: false,
             card: view,
+            pane: Pane::Card,
             awaits_translation: false,
             explanations,
             recap,
@@ -316,12 +328,15 @@ impl Component for Lesson {
             LessonMsg::SelectAnswer(choice) => self.selected_answer = Some(choice),
             LessonMsg::CommitAnswer => {
                 if let Some(choice) = self.selected_answer {
+                    self.pane = Pane::Stage;
                     self.guide.host.send(LessonCommand::Predict(choice));
                 }
             }
             LessonMsg::SkipToOutcome => self.guide.host.send(LessonCommand::SkipToAnswer),
             LessonMsg::Navigate(to) => {
                 self.selected_answer = None;
+                let shows_run = matches!(to, Move::Again | Move::ShowHow | Move::Failed);
+                self.pane = if shows_run { Pane::Stage } else { Pane::Card };
                 self.guide.host.go_to_card(to);
                 if to == Move::ShowHow && !browser::prefers_reduced_motion() {
                     self.guide.host.send(PlaybackMsg::SetPlaying(true));
@@ -331,14 +346,28 @@ impl Component for Lesson {
                 self.guide.show_ending(shows);
                 self.pending_focus = Some(HEADING_SELECTOR);
             }
+            LessonMsg::ShowPane(pane) => {
+                self.pane = pane;
+                let results = ["#lesson-outcome", "#lesson-reached", "#lesson-missed"];
+                self.pending_focus =
+                    results.into_iter().find(|it| browser::query_selector(it).is_some());
+            }
             LessonMsg::Review => self.leave_ending(LessonPlayer::review),
             LessonMsg::StartOver => self.leave_ending(LessonPlayer::start_over),
             LessonMsg::RunToVerdict => self.guide.host.run_to_verdict(),
             LessonMsg::RevealHint => self.guide.host.reveal_hint(),
             LessonMsg::SetParam(name, typed) => {
-                self.guide.send(set_param_message(self.guide.lab(), name, &typed))
+                let setup = self.guide.host.lesson().setup().clone();
+                let settings = self.card.task.as_ref().map_or(&[][..], |it| &it.settings);
+                self.guide.send(match read_setting(setup, settings, name, &typed) {
+                    Ok(value) => Edit::ApplyInputs(vec![Input::Set(name.into(), value)]).into(),
+                    Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
+                });
             }
-            LessonMsg::SeekToStep(step) => self.guide.host.send(PlaybackMsg::ToStep(step + 1)),
+            LessonMsg::SeekToStep(step) => {
+                self.pane = Pane::Stage;
+                self.guide.host.send(PlaybackMsg::ToStep(step + 1));
+            }
             LessonMsg::ClearStoredWork => {
                 self.work_store.start_over();
                 browser::reload();
@@ -373,6 +402,7 @@ impl Component for Lesson {
                 class={classes!(
                     "lesson", self.classroom.as_ref().map(Classroom::css_classes), is_framed().then_some("framed")
                 )}
+                data-pane={self.pane().map(Pane::id)}
             >
                 { card::render_card(ctx.props(), self, ctx.link()) }
                 <div class={card::player_classes(&self.card)}>{ player }</div>
@@ -419,6 +449,9 @@ impl Lesson {
         }
 
         let focus = focus_target_after_change(&was, &self.card);
+        if focus == Some(HEADING_SELECTOR) {
+            self.pane = Pane::Card;
+        }
         match &mut self.classroom {
             Some(class) => class.go_to(self.guide.host.lesson().card_index()),
             // Save work only outside classroom mode: a class's answers belong to no learner.
@@ -452,13 +485,18 @@ impl Lesson {
     /// Stores the work and the screen, and starts to report the score.
     fn save_progress(&mut self, props: &LessonProps) {
         let screen = self.guide.host.lesson().screen();
-        self.work_store.save(&self.guide.learner_work(), &screen);
+        let work = self.guide.learner_work();
+        self.work_store.save(&work, &screen);
         let task = if self.card.steps == 1 { self.card.task.as_ref() } else { None };
         self.score_report = ScoreReport::start(
             || self.work_store.replay(self.guide.learner_work()),
             self.card.ending.is_some(),
             task.is_some_and(|task| task.missed.is_some()),
         );
+
+        if work.is_empty() && !screen.is_finished {
+            return;
+        }
 
         let item = Item::Task(props.exercise);
         progress::note(
@@ -551,12 +589,20 @@ fn schedule_slice(ctx: &Context<Lesson>) -> Timeout {
     Timeout::new(0, move || link.send_message(LessonMsg::AdvanceChecks))
 }
 
-fn set_param_message(lab: &'static Lab, name: &str, typed: &str) -> Msg {
-    let param = lab.param(name).ok_or_else(|| format!("{} has no `{name}`", lab.title));
-    match param.and_then(|param| values::param(param, typed)) {
-        Ok(value) => Msg::from(Edit::ApplyInputs(vec![Input::Set(name.to_string(), value)])),
-        Err(why) => Msg::Notify(NotifyMsg::ShowError(why)),
+/// Reads a typed value, which must agree with the task's other `settings`.
+fn read_setting(
+    mut setup: Setup,
+    settings: &[(&str, u64)],
+    name: &str,
+    typed: &str,
+) -> Result<u64, String> {
+    let lab = setup.lab();
+    let param = lab.param(name).ok_or_else(|| format!("{} has no `{name}`", lab.title))?;
+    let value = values::param(param, typed)?;
+    for (name, value) in settings.iter().chain([&(name, value)]) {
+        setup.set_param(name, *value)?;
     }
+    setup.start().map(|_| value)
 }
 
 /// Returns the selector of the element to focus after the card has changed.

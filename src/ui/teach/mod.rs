@@ -100,7 +100,7 @@ fn render_task_link(task: &Listed) -> Html {
 fn render_lesson_links(lesson: &Listed) -> Html {
     html! {
         <>
-            { render_task_link(lesson) }
+            { render_task_link(lesson) }{ " " }
             <a class="on-screen" href={format!("#{}", worksheet_hash(lesson.id))}>
                 { "Worksheet" }<span class="unseen">{ format!(": {}", lesson.title) }</span>
             </a>

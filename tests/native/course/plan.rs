@@ -182,7 +182,7 @@ fn search_finds_every_lab_task_and_term_by_its_name() {
     assert!(LISTING.iter().all(|lab| search(lab.title).labs.contains(&lab)));
     assert!(tasks().all(|task| search(&task.title.to_ascii_uppercase()).tasks.contains(&task)));
     let mut terms = glossary::chapters().into_iter().flat_map(|(_, terms)| terms);
-    assert!(terms.all(|term| search(term.name).terms.contains(&term)));
+    assert!(terms.all(|term| search(term.name).definitions.contains(&term)));
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn search_finds_a_lab_by_a_term_that_it_demonstrates() {
     }
     assert_eq!(search(" Retries ").labs[0].id, "retry");
 
-    for query in ["", "?!", "raft zebra", "时钟"] {
+    for query in ["", "?!", "zebra", "时钟"] {
         assert_eq!(search(query), Matches::default(), "{query}");
     }
 }

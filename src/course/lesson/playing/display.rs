@@ -113,7 +113,16 @@ impl LessonPlayer {
             ).count()
         };
 
+        let work = &self.recorder.work;
+        let is_reached = |at| matches!(work.get(&at), Some(CardWork::Tried(it)) if it.was_reached);
+        let cards = self.lesson.cards.iter().enumerate();
+        let skipped =
+            cards.filter(|(index, it)| matches!(it.prompt, Prompt::Try(_)) && !is_reached(*index));
+
         LessonSummary {
+            skipped_tasks: skipped
+                .map(|(index, it)| (index, translate(&self.lesson.steps[it.step]).into()))
+                .collect(),
             recap: self.lesson.recap.clone(),
             question_count: count(|then| matches!(then, Prompt::Ask(_))),
             right_answers: self.first_answer_results.values().filter(|is_right| **is_right).count(),

@@ -26,10 +26,11 @@ impl LessonPlayer {
         self.go(Move::Again)
     }
 
-    /// Returns the index of the card to which `Next` or `Back` leads.
+    /// Returns the index of the card to which a move leads.
     pub(super) fn neighbour(&self, to: Move) -> Option<usize> {
         let is_visited = |index: &usize| self.review.as_ref().is_none_or(|it| it.contains(index));
         match to {
+            Move::To(index) => (index < self.lesson.cards.len()).then_some(index),
             Move::Back => (0..self.card_index).rfind(is_visited),
             _ => (self.card_index + 1..self.lesson.cards.len()).find(is_visited),
         }

@@ -43,9 +43,11 @@ fn PathEnding(EndingProps { path, progress }: &EndingProps) -> Html {
     let to_repeat: Vec<&LessonReview> = reviews.iter().filter(|it| it.should_repeat()).collect();
     let paths = path.suggested_paths(progress);
     let challenges = path.suggested_challenges(progress);
+    let heading =
+        if path.is_finished(progress) { tr!("What you learned") } else { tr!("Key points") };
     html! {
         <div class="path-ending-parts">
-            <section class="learned"><h4>{ tr!("What you learned") }</h4>{ groups }</section>
+            <section class="learned"><h4>{ heading }</h4>{ groups }</section>
             <section class="to-repeat">
                 <h4>{ tr!("What to repeat") }</h4>
                 if to_repeat.is_empty() {
@@ -97,10 +99,17 @@ fn use_reviews(path: &'static Path, progress: &Record) -> Option<Vec<LessonRevie
 fn render_recaps(group: &Group, reviews: &[LessonReview], open: bool) -> Html {
     let rows = group.labs.iter().filter_map(|lab| {
         let review = reviews.iter().find(|it| it.lesson.topic == lab.id)?;
+        let practice = Item::of_lab(lab.id).find(|it| matches!(it, Item::Practice(_)));
         Some(html! {
             <div>
                 <dt>{ translate(lab.title) }</dt>
                 for line in &review.recap { <dd>{ render_prose(line) }</dd> }
+                <dd class="revise">
+                    <a href={format!("#{}", card_hash(review.lesson.id, 0))}>
+                        { tr!("Questions: {title}", title = translate(review.lesson.title)) }
+                    </a>
+                    if let Some(item) = practice { <a href={item.address()}>{ translate(item.title()) }</a> }
+                </dd>
             </div>
         })
     });

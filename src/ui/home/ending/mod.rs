@@ -1,4 +1,4 @@
-//! The ending of a finished path. Only its heading is part of the front page's download.
+//! The recap of a path, which is also its ending. Only its heading is part of the front page's download.
 
 mod contents;
 
@@ -36,13 +36,18 @@ pub fn Ending(props: &EndingProps) -> Html {
     let labs = lessons.iter().filter_map(|it| labs::find(it.lab)).map(|it| it as &dyn AnyChunk);
     let chunks = labs.chain([&CONTENTS as &dyn AnyChunk]).collect();
     let progress = props.progress.clone();
+    let name = translate(path.title);
+    let (icon, title) = if path.is_finished(&progress) {
+        (Icon::Check, tr!("You have finished “{path}”", path = name))
+    } else {
+        (Icon::Book, tr!("Recap of “{path}”", path = name))
+    };
     html! {
         <section class="card path-ending" aria-labelledby="path-ending-title">
             <header>
-                <span class="is-good">{ Icon::Check.html() }</span>
-                <h3 id="path-ending-title" tabindex="-1">
-                    { tr!("You have finished “{path}”", path = translate(path.title)) }
-                </h3>
+                <span class="is-good">{ icon.html() }</span>
+                <h3 id="path-ending-title" tabindex="-1">{ title }</h3>
+                <button type="button" class="button" onclick={|_| browser::print()}>{ tr!("Print") }</button>
             </header>
             { lazy_view(chunks, move || CONTENTS.get()(path, progress.clone())) }
         </section>

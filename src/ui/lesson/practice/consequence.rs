@@ -172,7 +172,7 @@ impl PageHost for Replay {
         Some(html! {
             <>
                 <p class="say">{ condition }<span class="is-fault">{ harm }</span></p>
-                <p class="subtitle">{ tr!("The two runs are the same up to the decision of {node}.") }</p>
+                <p class="subtitle">{ tr!("The two runs differ only in how {node} decides.") }</p>
                 <BothRuns sides={sides.into_iter().collect::<Vec<_>>()} />
             </>
         })

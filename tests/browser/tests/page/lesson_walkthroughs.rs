@@ -1,5 +1,4 @@
-//! Completes lessons and challenges by keyboard, on a desktop and on a phone. The exhaustive run covers every lesson
-//! and challenge.
+//! Completes lessons and challenges by keyboard. The exhaustive run covers every lesson and challenge.
 //!
 //! The expected card texts of [`LESSONS_WITH_TRANSCRIPTS`] are in `narration/`. `FAULTLINE_UPDATE=1` rewrites those
 //! files; review the diff afterwards.
@@ -41,13 +40,10 @@ fn play_solution(page: &Page) {
     }
 
     activate_by_keyboard(page, "Show me how");
-    // A phone has no speed control.
-    if page.has_control("Speed: …") {
-        activate_by_keyboard(page, "Speed: …");
-        page.tab_to("1 s on screen is");
-        page.press_key("End");
-        page.press_key("Escape");
-    }
+    activate_by_keyboard(page, "Speed: …");
+    page.tab_to("1 s on screen is");
+    page.press_key("End");
+    page.press_key("Escape");
 
     activate_by_keyboard(page, "Play");
     page.wait_until("the goals", "document.querySelector('.lesson-ways .main, .ending')");
@@ -59,12 +55,6 @@ const CARD_TEXT_JS: &str = "(() => {
     const lines = card.innerText.split('\\n').map(line => line.trim()).filter(line => line);
     return lines.slice(lines.indexOf(card.querySelector('h2').innerText)).join('\\n    ');
 })()";
-
-/// A script that returns whether a task's goals, settings and buttons are all on the screen and uncovered.
-const TASK_IN_VIEW_JS: &str = "[...document.querySelectorAll('.task .goals li, .task-setting, .dock > .button')].every(it => {
-    const { x, top, bottom, width } = it.getBoundingClientRect();
-    return !width || [top + 3, bottom - 3].every(y => it.contains(document.elementFromPoint(x + width / 2, y)));
-})";
 
 /// Completes a lesson or challenge, and returns the text of all its cards.
 fn complete_exercise(page: &Page, listed: &Listed) -> String {
@@ -84,9 +74,6 @@ fn complete_exercise(page: &Page, listed: &Listed) -> String {
             submit_first_choice(page);
             record_card("That is my answer");
         } else if has(".hints .button") {
-            if page.eval("innerWidth") == PHONE_SIZE.0 {
-                page.wait_until(listed.id, TASK_IN_VIEW_JS);
-            }
             play_solution(page);
             record_card("Show me how");
         }
@@ -102,9 +89,9 @@ fn complete_exercise(page: &Page, listed: &Listed) -> String {
     }
 }
 
-fn complete_exercises(size: (u32, u32), tasks: Vec<&Listed>) {
+fn complete_exercises(tasks: Vec<&Listed>) {
     let page = Page::blank();
-    page.set_viewport_size(size.0, size.1);
+    page.set_viewport_size(1440, 900);
     page.emulate_media("prefers-reduced-motion", "reduce");
 
     // Programming assignments have no lesson cards, so skip them. `workbench.rs` tests an assignment in the editor.
@@ -114,7 +101,7 @@ fn complete_exercises(size: (u32, u32), tasks: Vec<&Listed>) {
     };
     for listed in tasks.into_iter().filter(|listed| !is_assignment(listed)) {
         let transcript = complete_exercise(&page, listed);
-        if size == DESKTOP_SIZE && LESSONS_WITH_TRANSCRIPTS.contains(&listed.id) {
+        if LESSONS_WITH_TRANSCRIPTS.contains(&listed.id) {
             assert_matches_transcript(listed.id, &transcript);
         }
         assert_eq!(page.console_errors(), Vec::<String>::new(), "{}", listed.id);
@@ -205,37 +192,12 @@ fn the_first_hours_tasks_can_be_solved_by_hand_with_pauses() {
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
-const DESKTOP_SIZE: (u32, u32) = (1440, 900);
-const PHONE_SIZE: (u32, u32) = (390, 844);
-
 #[test]
 fn lessons_can_be_completed_by_keyboard_on_a_desktop() {
-    complete_exercises(DESKTOP_SIZE, exercises_under_test(LESSONS, &LESSONS_WITH_TRANSCRIPTS));
-}
-
-#[test]
-fn lessons_can_be_completed_by_keyboard_on_a_phone() {
-    complete_exercises(
-        PHONE_SIZE,
-        exercises_under_test(LESSONS, &["no-answer", "any-two-of-four"]),
-    );
+    complete_exercises(exercises_under_test(LESSONS, &LESSONS_WITH_TRANSCRIPTS));
 }
 
 #[test]
 fn challenges_can_be_solved_by_keyboard_on_a_desktop() {
-    complete_exercises(
-        DESKTOP_SIZE,
-        exercises_under_test(CHALLENGES, &["twice-as-much", "one-crash-too-many"]),
-    );
-}
-
-#[test]
-fn challenges_can_be_solved_by_keyboard_on_a_phone() {
-    complete_exercises(
-        PHONE_SIZE,
-        exercises_under_test(
-            CHALLENGES,
-            &["nobody-leads", "two-winners", "nothing-fails", "all-servers-out"],
-        ),
-    );
+    complete_exercises(exercises_under_test(CHALLENGES, &["twice-as-much", "one-crash-too-many"]));
 }

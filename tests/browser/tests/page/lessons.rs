@@ -25,9 +25,10 @@ fn submit_answer(page: &Page, text: &str, verdict: &str) {
     page.wait_for_text(verdict);
 }
 
-fn complete_lesson_by_keyboard(size: (u32, u32)) {
+#[test]
+fn a_lesson_can_be_completed_by_keyboard_on_a_desktop() {
     let page = Page::blank();
-    page.set_viewport_size(size.0, size.1);
+    page.set_viewport_size(1440, 900);
     page.emulate_media("prefers-reduced-motion", "reduce");
     page.goto("#/learn");
     page.wait_for_text("The course");
@@ -91,6 +92,9 @@ fn complete_lesson_by_keyboard(size: (u32, u32)) {
     }
 
     page.wait_for_text("Break the tie");
+    assert_eq!(page.eval("document.querySelector('.undo').disabled"), true);
+    page.set_value("Shortest election timeout ms", "400");
+    page.wait_for_text("is greater than");
     page.set_value("Longest election timeout ms", "400");
     page.wait_for_text("one server usually asks first");
     assert_eq!(page.eval("!document.querySelector('.ending')"), true, "it is a step of its own");
@@ -146,16 +150,6 @@ fn challenge_solution_is_accepted_after_passing_with_other_seeds() {
 }
 
 #[test]
-fn a_lesson_can_be_completed_by_keyboard_on_a_desktop() {
-    complete_lesson_by_keyboard((1440, 900));
-}
-
-#[test]
-fn a_lesson_can_be_completed_by_keyboard_on_a_phone() {
-    complete_lesson_by_keyboard((390, 844));
-}
-
-#[test]
 fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     let page = Page::open("#/learn/leader-in-the-minority");
     page.emulate_media("prefers-reduced-motion", "reduce");
@@ -176,7 +170,8 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.press_key("3");
     page.set_value("Votes for answer 3", "17");
     assert!(!page.text().contains("Both n1 and n5"), "nobody sees the answer yet");
-    page.press_key("PageDown");
+    page.eval("(document.querySelector('.hands input').focus(), 0)");
+    page.press_key("ArrowRight");
     page.wait_for_text("Both n1 and n5");
     let votes = "[...document.querySelectorAll('.hands')].map(hands => hands.textContent).join()";
     assert_eq!(page.eval(votes), "before 1after 0,before 2after 0,before 0after 17");
@@ -212,6 +207,35 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.click("End");
     page.wait_for_text("Step 1 of 7");
     assert_eq!(page.console_errors(), Vec::<String>::new());
+
+    page.eval("location.hash = '#/'");
+    page.wait_until("the usual theme", "!document.documentElement.dataset.theme");
+}
+
+#[test]
+fn looking_changes_no_path_and_a_double_click_skips_nothing() {
+    let page = Page::open("#/learn/no-answer");
+    page.wait_until("the card", "document.querySelector('#lesson-heading')");
+    page.goto("#/");
+    page.wait_for_control("Start the course…");
+    assert!(page.text_of(".paths [aria-current]").starts_with("A first hour"));
+
+    page.click("Recap and practice");
+    page.wait_for_text("Randomized election timeouts keep split votes from repeating.");
+    page.wait_for_text("Be the node");
+
+    page.goto("#/learn/leader-in-the-minority?card=2");
+    page.wait_for_text("Two sides");
+    submit_answer(&page, "Only n1", "Not quite");
+    let (x, y) = page.centre_of("document.querySelector('.lesson-ways .main')");
+    for (kind, count) in [1, 2].into_iter().flat_map(|it| [("Pressed", it), ("Released", it)]) {
+        let event = serde_json::json!({
+            "type": format!("mouse{kind}"), "x": x, "y": y, "button": "left", "clickCount": count
+        });
+        page.send_cdp_command("Input.dispatchMouseEvent", event);
+        page.wait_for_next_frame();
+    }
+    assert_eq!(page.text_of("#lesson-heading"), "Your own cut");
 }
 
 #[test]

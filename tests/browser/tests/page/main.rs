@@ -39,6 +39,7 @@ mod old_browsers;
 mod on_call;
 mod packages;
 mod panels;
+mod phone;
 mod practice;
 mod prerendering;
 mod printing;

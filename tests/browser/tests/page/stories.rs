@@ -149,28 +149,6 @@ fn tabbing_through_the_stage_keeps_the_main_button() {
 }
 
 #[test]
-fn a_phone_keeps_the_picture_and_the_goal_on_screen_until_the_verdict() {
-    let page = Page::blank();
-    page.set_viewport_size(390, 844);
-    page.goto("#/learn/the-wrong-two");
-    page.wait_until("the disk", "document.querySelector('[data-node=d1]')");
-    assert!(!page.has_control("Try again") && !page.has_control("Check now"));
-
-    let wait_until_visible = |css: &str| {
-        page.wait_until(css, &format!(
-            "(it => (box => scrollY === 0 && it.contains(document.elementFromPoint(box.x + 30, box.bottom - 4)))
-                (it.getBoundingClientRect()))(document.querySelector('{css}'))"
-        ));
-    };
-
-    page.eval("document.querySelector('[data-node=d1]').click()");
-    page.touch_tap("Kill disk…");
-    wait_until_visible(".goals");
-    page.touch_tap("Check now");
-    wait_until_visible("#lesson-missed + p");
-}
-
-#[test]
 fn a_small_projector_gives_most_of_its_height_to_the_picture() {
     let page = Page::blank();
     page.set_viewport_size(1024, 768);

@@ -210,6 +210,17 @@ fn clients_that_ignore_pushback_are_shown_before_they_recover() {
 }
 
 #[test]
+fn the_question_is_about_the_write_that_does_the_harm() {
+    for number in 1..=10 {
+        let turns = round("practice heartbeat takes-any-token", number).turns();
+        for question in turns.into_iter().filter(|it| it.index.is_some()).map(|it| it.question) {
+            let Some(Harm::At(harm)) = question.trap.map(|it| it.harm) else { continue };
+            assert!(question.time.0.abs_diff(harm.0) <= 20_000, "{number}: {}", question.time);
+        }
+    }
+}
+
+#[test]
 fn neighbouring_questions_about_one_mistake_are_asked_apart() {
     let line = "practice breaker probes-unbounded late-failure-restarts callers-errors-count";
     let round = round(line, 97_845);
