@@ -7,6 +7,7 @@ use faultline_play::script::clean;
 use faultline_play::{REPLAY_MAX, Session};
 use faultline_sim::Span;
 
+use crate::Suite;
 use crate::cases::{Assertion, Vocabulary};
 use crate::drawn::Drawn;
 
@@ -58,6 +59,25 @@ fn solved(player: &mut LessonPlayer) -> Result<Session, String> {
         session.play_for(LOOK_INTERVAL, u64::MAX);
     }
     Err("the solution does not reach the goals".into())
+}
+
+/// Checks the lab's lessons and challenges as `faultline check` does.
+pub fn lessons_and_challenges_are_valid(Suite { lab, .. }: &Suite) {
+    for it in lab.lessons.iter().chain(lab.challenges) {
+        let errors = lesson::check(it.text, &[lab]);
+        let errors: Vec<_> = errors.iter().map(ToString::to_string).collect();
+        assert!(errors.is_empty(), "{}: {}", it.id, errors.join("\n"));
+    }
+}
+
+/// Checks that the picture beside each answer shows what the answer says.
+pub fn every_answer_of_a_lesson_has_true_evidence(Suite { lab, .. }: &Suite) {
+    // Cargo runs a crate's tests in the crate's folder.
+    let vocabulary = Vocabulary::of(&std::env::current_dir().expect("the folder exists"));
+    for it in lab.lessons {
+        let problems = lesson_problems(it.text, &[lab], &vocabulary);
+        assert!(problems.is_empty(), "{}: {}", it.id, problems.join("\n\n"));
+    }
 }
 
 /// Returns the answers that have no evidence, and the evidence that a layout lacks.

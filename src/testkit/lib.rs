@@ -164,6 +164,10 @@ macro_rules! lab_tests {
             $crate::tests! { story:
                 each_press_of_the_story_makes_its_point
             }
+            $crate::tests! { evidence:
+                lessons_and_challenges_are_valid
+                every_answer_of_a_lesson_has_true_evidence
+            }
             $crate::tests! { walk:
                 no_moment_is_trace_text_or_too_long
             }

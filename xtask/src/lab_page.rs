@@ -1,7 +1,4 @@
 //! Builds a page that contains a single lab, which is quicker to link, process and load.
-//!
-//! The libraries are those of the whole page. With fewer packages, Cargo would choose other features for their
-//! dependencies, and compile the shared crates again.
 
 use anyhow::{Result, bail};
 use faultline_build::page::QUICK_LINK_FLAGS;
@@ -13,6 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::libraries::Libraries;
+use crate::test_build::FEATURES_PACKAGE;
 
 /// Returns the id of the lab that `name` refers to: `raft`, `Raft`, `src/labs/raft/` or `faultline-raft`.
 pub fn resolve_lab_id(name: &str) -> Result<String> {
@@ -58,8 +56,8 @@ pub fn compile(lab: &str) -> Result<PathBuf> {
 /// Compiles the libraries of the page. The lab need not be in the catalogue yet.
 fn compile_libraries(lab: &str) -> Result<Libraries> {
     let mut build = cargo_command();
-    build.args(["build", "--lib", "-p", "faultline", "-p", &format!("faultline-{lab}")]);
-    build.args(["--features=faultline/page", "--profile=serve", "--target", WASM_TARGET]);
+    build.args(["build", "--lib", "-p", "faultline-ui", "-p", &format!("faultline-{lab}")]);
+    build.args(["-p", FEATURES_PACKAGE, "--profile=serve", "--target", WASM_TARGET]);
 
     let mut libraries = Libraries::default();
     read_lines(build.arg("--message-format=json-render-diagnostics"), |line| {

@@ -12,9 +12,12 @@ use crate::compiler;
 use crate::libraries::Libraries;
 use crate::test_run::TestProgram;
 
-/// The packages that depend on all others. Every build includes them, because Cargo would otherwise choose other
-/// features and compile the shared crates again.
+/// The packages that depend on all others. A build includes them or [`FEATURES_PACKAGE`], because Cargo would otherwise
+/// choose other features and compile the shared crates again.
 const TOP_PACKAGES: [&str; 4] = ["faultline", "browser", "site", "xtask"];
+
+/// Stands for the rest of the workspace in a build of single labs.
+pub const FEATURES_PACKAGE: &str = "faultline-features";
 
 /// The products of one or more Cargo commands.
 #[derive(Default)]
@@ -41,16 +44,22 @@ impl TestBuild {
         Ok(build)
     }
 
-    /// Compiles some tests of some packages. `targets` are Cargo's flags, such as `--lib`.
-    pub fn of(packages: &[String], targets: &[&str]) -> Result<TestBuild> {
-        let packages = packages.iter().map(String::as_str).chain(TOP_PACKAGES);
+    /// Compiles the tests of these labs, and no other lab.
+    pub fn of_labs(packages: &[String]) -> Result<TestBuild> {
+        TestBuild::selected(packages.iter().map(String::as_str).chain([FEATURES_PACKAGE]), &[])
+    }
+
+    /// Compiles the unit tests of some packages, and the integration tests that `tests` selects: `--test=native`.
+    pub fn of(packages: &[String], tests: &str) -> Result<TestBuild> {
+        TestBuild::selected(packages.iter().map(String::as_str).chain(TOP_PACKAGES), &[tests])
+    }
+
+    fn selected<'a>(packages: impl Iterator<Item = &'a str>, tests: &[&str]) -> Result<TestBuild> {
+        let mut cargo = linting_cargo("test");
+        cargo.args(["--no-run", "--lib"]).args(tests).args(packages.flat_map(|it| ["-p", it]));
+
         let mut build = TestBuild::default();
-        build.add(
-            linting_cargo("test")
-                .arg("--no-run")
-                .args(packages.flat_map(|it| ["-p", it]))
-                .args(targets),
-        )?;
+        build.add(&mut cargo)?;
         Ok(build)
     }
 

@@ -74,7 +74,7 @@ pub fn cases(lab: Option<&str>, update: bool, stages: &Stages) -> Result<()> {
     setup::ensure_lint_tools()?;
     let labs = lab.map_or_else(sources::lab_ids, |lab| Ok(vec![lab_page::resolve_lab_id(lab)?]))?;
     let packages: Vec<_> = labs.iter().map(|lab| format!("faultline-{lab}")).collect();
-    let build = stages.run("compile and lint", || TestBuild::of(&packages, &["--lib"]))?;
+    let build = stages.run("compile and lint", || TestBuild::of_labs(&packages))?;
     let runs = build
         .tests
         .iter()

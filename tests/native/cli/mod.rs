@@ -203,12 +203,6 @@ fn check_validates_rule_files() {
 }
 
 #[test]
-fn check_without_files_validates_the_built_in_content() {
-    let output = run_faultline(&["check"], "");
-    assert_eq!(exit_code(&output), 0, "{}", stderr_of(&output));
-}
-
-#[test]
 fn labs_command_lists_every_lab_with_metadata() {
     let output = run_faultline(&["labs", "--json"], "");
     let catalogue: Value = serde_json::from_str(&stdout_of(&output)).expect("it is JSON");

@@ -1,8 +1,8 @@
-//! Every answer of a built-in lesson is proven by the picture beside it.
+//! The evidence that proves a lesson's answer by the picture beside it.
 
 use std::path::Path;
 
-use faultline::labs::{ALL, breaker};
+use faultline::labs::breaker;
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::without_solutions;
 use faultline_testkit::cases::Vocabulary;
@@ -11,26 +11,10 @@ use faultline_testkit::evidence::lesson_problems;
 const LESSON: &str = "lesson Open\nlab breaker seed=1\nstep Crash\nask What does the breaker do?\n\
     if open: It opens\nif not open: Nothing\n1s crash s1\n4s answer It opens.\n";
 
-fn vocabulary(lab: &str) -> Vocabulary {
-    Vocabulary::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/labs").join(lab))
-}
-
-#[test]
-fn every_answer_of_a_built_in_lesson_has_true_evidence() {
-    let mut problems = Vec::new();
-    for lab in ALL {
-        let vocabulary = vocabulary(lab.id);
-        for lesson in lab.lessons {
-            let own = lesson_problems(lesson.text, &[lab], &vocabulary);
-            problems.extend(own.into_iter().map(|why| format!("{}, {why}", lesson.id)));
-        }
-    }
-    assert!(problems.is_empty(), "{}", problems.join("\n\n"));
-}
-
 #[test]
 fn missing_and_false_evidence_is_reported() {
-    let vocabulary = vocabulary("breaker");
+    let vocabulary =
+        Vocabulary::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/labs/breaker"));
     let problems = |evidence: &str| {
         lesson_problems(&format!("{LESSON}{evidence}"), &[&breaker::LAB], &vocabulary)
     };

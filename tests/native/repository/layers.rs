@@ -70,7 +70,9 @@ fn lab_crates_depend_only_on_the_crates_for_building_labs() {
 fn only_the_sim_crate_depends_on_rand() {
     let is_direct =
         |member: &&String| DIRECT_DEPENDENCIES[*member].contains(&("rand".into(), false));
-    assert_eq!(DIRECT_DEPENDENCIES.keys().filter(is_direct).collect::<Vec<_>>(), ["faultline-sim"]);
+    let members: Vec<_> = DIRECT_DEPENDENCIES.keys().filter(is_direct).collect();
+    assert_eq!(members, ["faultline-features", "faultline-sim"]);
+    assert_eq!(dependents_of("faultline-features"), [""; 0]);
 }
 
 #[test]
@@ -95,5 +97,31 @@ fn lessons_depend_on_outages_and_the_course_plan_but_not_the_reverse() {
     for module in ["outage", "course"] {
         assert!(!references("lesson", module).is_empty(), "references to {module} are detected");
         assert_eq!(references(module, "lesson"), [""; 0]);
+    }
+}
+
+#[test]
+fn a_single_lab_gets_the_features_of_the_whole_workspace() {
+    let libraries = |selection: &str| -> BTreeSet<String> {
+        let mut tree = Command::new(env!("CARGO"));
+        tree.args(["tree", "--locked", "--prefix=none", "--format={p} {f}"]);
+        let output = tree.args(selection.split(' ')).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+
+        let text = String::from_utf8(output.stdout).unwrap().replace(" (*)", "");
+        let lines = text.lines().filter(|it| !it.is_empty() && !it.contains("faultline-features"));
+        lines.map(String::from).collect()
+    };
+
+    // A library that a macro also uses has a second set of features, which could hide a difference.
+    let linked = "--edges=no-build,no-proc-macro";
+    let page = "--target=wasm32-unknown-unknown --edges=no-dev";
+    for (lab, whole) in [
+        (String::new(), "--workspace".into()),
+        (format!(" {linked}"), format!("--workspace {linked}")),
+        (format!(" -pfaultline-ui {page}"), format!("-pfaultline --features=page {page}")),
+    ] {
+        let own = libraries(&format!("-pfaultline-request -pfaultline-features{lab}"));
+        assert_eq!(&own - &libraries(&whole), BTreeSet::new(), "see xtask/features");
     }
 }

@@ -4,8 +4,8 @@ mod plan;
 
 use anyhow::{Context, Result, ensure};
 use clap::Args;
-use faultline_build::shell::{capture_stdout, in_parallel, repo_root, run};
-use faultline_build::{output, setup, sources};
+use faultline_build::shell::{capture_stdout, in_parallel, repo_root};
+use faultline_build::{setup, sources};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::Command;
@@ -46,8 +46,7 @@ pub fn check(args: &CheckArgs, stages: &Stages) -> Result<()> {
     build.deny_warnings()?;
 
     let runs = build.native_tests().filter_map(|program| planned_run(program, &checks));
-    stages
-        .run("native tests", || in_parallel(|| run_all(runs, stages), || check_lessons(&checks)))?;
+    stages.run("native tests", || run_all(runs, stages))?;
     site.map_or(Ok(()), |site| {
         build.program("page")?.with_args(&[JOURNEY]).run_in_browser(&site, stages)
     })
@@ -118,9 +117,13 @@ fn compile(checks: &BTreeSet<Check>) -> Result<TestBuild> {
         })
         .collect();
 
+    if checks.iter().all(|check| matches!(check, Check::Lab(_))) {
+        return TestBuild::of_labs(&packages);
+    }
+
     // A shared crate may have integration tests, and its change must not break the browser tests.
     let is_shared = checks.iter().any(|check| matches!(check, Check::Crate(_) | Check::Journey));
-    TestBuild::of(&packages, &["--lib", if is_shared { "--test=*" } else { "--test=native" }])
+    TestBuild::of(&packages, if is_shared { "--test=*" } else { "--test=native" })
 }
 
 fn planned_run(program: &TestProgram, checks: &BTreeSet<Check>) -> Option<TestRun> {
@@ -142,23 +145,4 @@ fn planned_run(program: &TestProgram, checks: &BTreeSet<Check>) -> Option<TestRu
         Check::Workspace if is_in("xtask") => Some(program.whole()),
         _ => None,
     })
-}
-
-/// Runs `faultline check` on the lessons and challenges of the changed labs.
-fn check_lessons(checks: &BTreeSet<Check>) -> Result<()> {
-    for check in checks {
-        let Check::Lab(lab) = check else { continue };
-        let folder = repo_root().join("src/labs").join(lab).join("content");
-        let mut files = output::relative_files(&folder)?;
-        files.retain(|file| {
-            ["lessons/", "challenges/"].iter().any(|it| file.starts_with(it))
-                && file.ends_with(".txt")
-        });
-
-        if !files.is_empty() {
-            let program = test_build::output_dir().join("faultline");
-            run(Command::new(program).arg("check").args(files).current_dir(folder))?;
-        }
-    }
-    Ok(())
 }

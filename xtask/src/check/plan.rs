@@ -9,7 +9,7 @@ const SAMPLE_LABS: [&str; 3] = ["bully", "breaker", "request"];
 pub enum Check {
     /// The tests of the crate `faultline-NAME`.
     Crate(String),
-    /// A lab's tests, lessons and challenges.
+    /// A lab's tests.
     Lab(String),
     /// A lab's tests, with few seeds.
     SampleLab(&'static str),
@@ -33,9 +33,7 @@ fn checks_for_file(file: &str) -> Vec<Check> {
     let shared = |name| [&[own(name)], &samples[..]].concat();
 
     let (mut checks, native): (_, &[&str]) = match file.split('/').collect::<Vec<_>>()[..] {
-        ["src", "labs", lab, ..] => {
-            (vec![Check::Lab(lab.into())], &["catalogue::", "manual::", "tidy::"])
-        }
+        ["src", "labs", lab, ..] => (vec![Check::Lab(lab.into())], &[]),
         ["src", "play", ..] => (shared("play"), &["links::", "tidy::"]),
         ["src", name @ ("course" | "grading" | "encoding"), ..] => {
             (vec![own(name)], &["lessons::", "grade::", "gradebook::", "outages::", "tidy::"])
