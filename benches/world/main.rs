@@ -7,6 +7,8 @@ use std::hint::black_box;
 use criterion::{Criterion, Throughput};
 use faultline::labs;
 use faultline_play::diagnostics::bench::{LAB, LONG_RUN, WORKLOADS, long_session};
+use faultline_play::{Session, explain::walk::walk};
+use faultline_sim::{Span, Time};
 
 fn main() {
     let mut criterion = Criterion::default().configure_from_args();
@@ -20,8 +22,26 @@ fn main() {
         group.finish();
     }
 
+    bench_walks(&mut criterion);
     criterion.final_summary();
     print_session_memory_usage();
+}
+
+/// Walks a run whose leader keeps crashing. Both lengths should have the same throughput.
+fn bench_walks(criterion: &mut Criterion) {
+    let mut group = criterion.benchmark_group("walk");
+    group.sample_size(10);
+
+    for seconds in [24, 240] {
+        let lines = "lab raft seed=1\nevery agreed: crash leader\nevery down: restart down";
+        let script = format!("{lines}\n{seconds}s stop").parse().expect("the script is valid");
+        let session = Session::play_script(&script).expect("the script starts");
+        let end = Time::ZERO + Span::from_secs(seconds);
+
+        group.throughput(Throughput::Elements(seconds));
+        group.bench_function(format!("{seconds}s"), |it| it.iter(|| walk(&session, end)));
+    }
+    group.finish();
 }
 
 fn find_lab(id: &str) -> &'static faultline_kit::Lab {

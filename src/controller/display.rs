@@ -2,12 +2,14 @@
 
 use faultline_play::analysis::compare::{Request, Runs};
 use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer, suggested_actions};
+use faultline_play::explain::names::words::format_clock;
 use faultline_play::explain::press::Presses;
 use faultline_play::explain::walk::{Moment, Moments, Source};
 use faultline_play::{RunId, Session};
 use faultline_sim::{Condition, Scene, StepIndex, tr};
 
 use crate::buttons::arrange;
+use crate::playback::Driver;
 use crate::{Controller, DockButton, Selection, Shared, window_start};
 
 /// The id of the headline of a solved assignment.
@@ -16,6 +18,8 @@ pub const SOLVED_HEADLINE: &str = "solved";
 /// The sentence above a picture. During playback, it stays long enough to be read.
 pub struct PacedHeadline {
     shown: Shared<CheckedHeadline>,
+    /// The progress of a long search, which covers the headline meanwhile.
+    progress: Option<Shared<CheckedHeadline>>,
     pacer: HeadlinePacer,
 }
 
@@ -24,13 +28,14 @@ impl PacedHeadline {
     pub fn new(session: &Session, scene: &Scene) -> PacedHeadline {
         PacedHeadline {
             shown: Shared::new(CheckedHeadline::of(session.lab(), session.run(), scene)),
+            progress: None,
             pacer: HeadlinePacer::default(),
         }
     }
 
     /// Returns the headline to show.
     pub fn get(&self) -> &Shared<CheckedHeadline> {
-        &self.shown
+        self.progress.as_ref().unwrap_or(&self.shown)
     }
 
     /// Chooses a headline that is true in the session's present scene.
@@ -186,6 +191,15 @@ impl Controller {
         let here = (session.run_id(), session.position(), session.clock());
         display.moment.take_if(|(run, position, it)| (*run, *position, it.time) != here);
         display.first_untold = display.first_untold.min(session.position());
+
+        display.headline.progress = match self.playback.driver {
+            Driver::Search { reached, is_long: true, .. } => {
+                let time = format_clock(reached);
+                let text = tr!("Looking for a change. The search has reached {time}.");
+                Some(Shared::new(CheckedHeadline::notice("search", &text)))
+            }
+            _ => None,
+        };
 
         if hides_answer {
             let prompt = tr!("The run is paused, so make your prediction.");

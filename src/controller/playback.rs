@@ -52,6 +52,8 @@ pub enum Driver {
     Clock,
     /// The moves of a manual network, one at a time.
     Moves { next_at_ms: f64 },
+    /// Nothing yet: a *Step* looks for its moment, one slice per frame.
+    Search { direction: Direction, reached: Time, is_long: bool },
     /// A move to a moment.
     Travel(Travel),
     /// Nothing yet: a stop of the story is being read.
@@ -114,19 +116,27 @@ impl Playback {
 
     /// Returns whether playback is on its way to a moment, a caption or a story's stop.
     pub fn is_travelling(&self) -> bool {
-        matches!(self.driver, Driver::Travel(_) | Driver::Hold { .. })
+        matches!(self.driver, Driver::Search { .. } | Driver::Travel(_) | Driver::Hold { .. })
+    }
+
+    /// Returns whether a *Step* is still looking for its moment.
+    pub fn is_searching(&self) -> bool {
+        matches!(self.driver, Driver::Search { .. })
     }
 
     /// Returns whether the headline waits for the end of a move.
     pub fn is_between_moments(&self) -> bool {
-        matches!(&self.driver, Driver::Travel(travel) if travel.purpose != Purpose::Passage)
+        self.is_searching()
+            || matches!(&self.driver, Driver::Travel(travel) if travel.purpose != Purpose::Passage)
     }
 
-    /// Returns whether a move of *Step*, *Back* or *Next* is being animated.
+    /// Returns whether a move of *Step*, *Back* or *Next* is under way.
     pub(crate) fn is_in_step(&self) -> bool {
+        use Purpose::{Step, Story};
         matches!(
-            &self.driver,
-            Driver::Travel(travel) if matches!(travel.purpose, Purpose::Step(_) | Purpose::Story { plays_on: false })
+            self.driver,
+            Driver::Search { .. }
+                | Driver::Travel(Travel { purpose: Step(_) | Story { plays_on: false }, .. })
         )
     }
 
@@ -266,6 +276,7 @@ impl Controller {
         let is_advancing = match &self.playback.driver {
             Driver::Paused => false,
             Driver::Clock | Driver::Moves { .. } | Driver::Hold { .. } => true,
+            Driver::Search { direction, .. } => *direction == Direction::Forward,
             Driver::Travel(travel) => travel.purpose != Purpose::Step(Direction::Back),
         };
         if !is_advancing || self.runs.clock() < self.options.stop_time? {
@@ -308,6 +319,13 @@ impl Controller {
         // A script or an action may switch the network to manual and back during playback.
         match (std::mem::take(&mut self.playback.driver), self.plays_by_move()) {
             (Driver::Paused, _) => None,
+            (Driver::Search { direction, .. }, _) => {
+                self.step(direction);
+                if let Driver::Search { is_long, .. } = &mut self.playback.driver {
+                    *is_long = true;
+                }
+                Some(Redraw::Page)
+            }
             (Driver::Travel(travel), _) => {
                 let now_ms = self.environment.now_ms;
                 let elapsed = self.playback.advance_frame_clock(now_ms, f64::INFINITY);

@@ -19,6 +19,9 @@ const STORY_DURATION_MAX: Span = Span::from_ms(2_500);
 /// The simulated time beyond a step for which the timeline shows the moments.
 const TICKS_AHEAD: Span = Span::from_ms(500);
 
+/// The steps that a *Step* looks ahead in one frame.
+const STEPS_PER_SLICE: u64 = 8_000;
+
 /// The direction of a move through time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
@@ -89,6 +92,7 @@ impl Controller {
         }
 
         let is_at_moment = self.displays.iter().any(|it| it.moment().is_some());
+        self.displays.iter_mut().for_each(|it| it.moments.begin_slice(STEPS_PER_SLICE));
         let runs = self.displays.iter_mut().zip(self.runs.sides());
         let mut arrivals: Vec<_> = runs
             .map(|(display, side)| match direction {
@@ -100,6 +104,13 @@ impl Controller {
 
         let times = arrivals.iter().flatten().map(|it| it.time).chain(end);
         let time = times.min_by_key(|it| it.0.abs_diff(now.0)).unwrap_or(Time::ZERO);
+        let ticks = self.moment_times(time + TICKS_AHEAD).map(|it| (time, it));
+        if let Some(reached) =
+            self.displays.iter_mut().filter_map(|it| it.moments.end_slice()).min()
+        {
+            return self.start(Driver::Search { direction, reached, is_long: false });
+        }
+
         if direction == Direction::Back && stop >= Some(time) && self.turn_story(direction) {
             return;
         }
@@ -108,7 +119,7 @@ impl Controller {
             arrival.take_if(|it| it.time != time);
         }
 
-        self.playback.ticks = self.moment_times(time + TICKS_AHEAD).map(|it| (time, it));
+        self.playback.ticks = ticks;
         let stops = if time == now && direction == Direction::Forward {
             vec![now]
         } else {

@@ -4,7 +4,7 @@ use faultline_kit::run_until;
 use faultline_sim::{Condition, Look, Span, Time};
 
 use super::pacing::{Rhythm, Segment};
-use super::{CHANGE_MAX, Session};
+use super::{CHANGE_MAX, STEPS_PER_PRESS, Session};
 use crate::explain::headline::has_leaders;
 use crate::explain::walk::Moments;
 
@@ -18,7 +18,7 @@ impl Session {
     /// `tempo`, which is the simulated time per real second.
     ///
     /// Returns `None` if further actions are recorded or scripted, for a design, which plays in real time, and for a
-    /// program, whose steps are too slow to compute in advance.
+    /// program or a high load, whose steps take too long to compute in advance.
     pub fn direct(&self, tempo: Span) -> Option<Rhythm> {
         let is_open_ended =
             self.inputs().last()?.step < self.position() && self.waits_for().is_none();
@@ -27,6 +27,7 @@ impl Session {
         }
 
         let mut moments = Moments::default();
+        moments.begin_slice(STEPS_PER_PRESS);
         let mut times = vec![self.clock()];
         let all = moments
             .up_to(self, self.clock() + CHANGE_MAX.min(Span(tempo.us() * LOOK_AHEAD_SECONDS)))
@@ -34,6 +35,10 @@ impl Session {
             .map(|it| it.time);
 
         times.extend(all.filter(|it| *it > self.clock()));
+        if moments.end_slice().is_some() {
+            return None;
+        }
+
         times.push(times[times.len() - 1] + tempo);
         let has_candidate = self.has_candidate_at(&times);
 

@@ -10,7 +10,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_kit::{Run, Setup};
-use faultline_sim::{Input, SharedVec, Step, StepIndex, Time};
+use faultline_sim::{Input, SharedVec, Span, Step, StepIndex, Time};
 
 use super::leadership::Leadership;
 use super::marks::{Mark, Marks};
@@ -18,13 +18,18 @@ use super::marks::{Mark, Marks};
 /// Maximum number of keyframes. A run of 100,000 steps has a keyframe every 512 steps.
 const KEYFRAMES_MAX: usize = 256;
 
-/// Maximum number of in-flight messages in all keyframes of a run combined. Messages dominate a keyframe's size when a
-/// paused or slow node has thousands of them waiting.
-const MAX_KEYFRAME_MESSAGES: usize = 300_000;
+/// Maximum weight of all keyframes of a run combined. An in-flight message weighs one. Messages dominate a keyframe's
+/// size when a paused or slow node has thousands of them waiting.
+const KEYFRAME_WEIGHT_MAX: usize = 300_000;
+
+/// The nodes and the statistics remember recent requests, so a keyframe's size also grows with the load. The steps of
+/// this period add one to its weight for every [`RECENT_STEPS_PER_WEIGHT`].
+const RECENT_PERIOD: Span = Span::from_secs(1);
+const RECENT_STEPS_PER_WEIGHT: usize = 3;
 
 /// Number of in-flight messages that all keyframes together may hold at the start of a run. The allowance grows by a
 /// constant with each step. Without this limit, a growing backlog of messages would make the keyframes' memory grow
-/// quadratically, up to [`MAX_KEYFRAME_MESSAGES`].
+/// quadratically, up to [`KEYFRAME_WEIGHT_MAX`].
 const KEYFRAME_BACKLOG_ALLOWANCE: usize = 2_000;
 const BACKLOG_ALLOWANCE_PER_STEP: usize = 2;
 
@@ -79,6 +84,8 @@ pub(crate) struct History {
     keyframe_interval: StepIndex,
     /// Snapshot of the run's end, saved while the session is at an earlier position.
     tip: Option<Rc<dyn Run>>,
+    /// A snapshot before the steps that are about to be replayed often. Keyframes are far apart in a long run.
+    pub bookmark: Option<Rc<dyn Run>>,
     /// The latest time reached.
     end: Time,
     cached_blocks: BTreeMap<StepIndex, StepBlock>,
@@ -94,8 +101,8 @@ pub(crate) struct History {
 struct Keyframe {
     /// Position of the snapshot.
     position: StepIndex,
-    /// Number of in-flight messages in the snapshot.
-    message_count: usize,
+    /// An estimate of the snapshot's size.
+    weight: usize,
     run: Rc<dyn Run>,
 }
 
@@ -107,16 +114,18 @@ struct StepBlock {
 }
 
 impl Keyframe {
-    fn capture(run: &dyn Run) -> Keyframe {
-        let message_count = run.snapshot_weight();
-        Keyframe { position: run.next_step(), message_count, run: Rc::from(run.snapshot()) }
+    fn capture(run: &dyn Run, marks: &Marks) -> Keyframe {
+        let position = run.next_step();
+        let recent = position - marks.after(run.now() - RECENT_PERIOD).min(position);
+        let weight = run.snapshot_weight() + recent as usize / RECENT_STEPS_PER_WEIGHT;
+        Keyframe { position, weight, run: Rc::from(run.snapshot()) }
     }
 }
 
 impl History {
     /// Creates an empty history. `run` must be freshly started from `setup`.
     pub fn new(setup: Setup, run: &dyn Run) -> History {
-        let start = Keyframe::capture(run);
+        let start = Keyframe::capture(run, &Marks::default());
         History {
             setup: Rc::new(setup),
             inputs: SharedVec::default(),
@@ -125,6 +134,7 @@ impl History {
             keyframes: vec![start],
             keyframe_interval: INITIAL_KEYFRAME_INTERVAL,
             tip: None,
+            bookmark: None,
             end: Time::ZERO,
             cached_blocks: BTreeMap::new(),
             access_counter: 0,
@@ -220,7 +230,7 @@ impl History {
         self.tip = None;
 
         if self.len().is_multiple_of(self.keyframe_interval) {
-            self.keyframes.push(Keyframe::capture(run));
+            self.keyframes.push(Keyframe::capture(run, &self.marks));
             self.thin_keyframes();
         }
     }
@@ -257,7 +267,19 @@ impl History {
 
     /// Reconstructs the run at `position`. Its clock is between the previous step's time and `time`.
     pub(crate) fn run_at(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
-        let mut run = self.nearest_snapshot(position, time);
+        self.run_from(None, position, time)
+    }
+
+    /// Like [`History::run_at`], but continues `known`, a state of this run, unless a snapshot is nearer.
+    pub(crate) fn run_from(
+        &self,
+        known: Option<Box<dyn Run>>,
+        position: StepIndex,
+        time: Time,
+    ) -> Box<dyn Run> {
+        let nearest = self.nearest_snapshot(position, time);
+        let known = known.filter(|it| (nearest.next_step()..=position).contains(&it.next_step()));
+        let mut run = known.unwrap_or_else(|| nearest.snapshot());
         while run.next_step() < position {
             self.replay_without_recording(run.as_mut());
         }
@@ -271,7 +293,7 @@ impl History {
             while run.next_step() < position {
                 self.replay_without_recording(run.as_mut());
             }
-            self.keyframes.push(Keyframe::capture(run.as_ref()));
+            self.keyframes.push(Keyframe::capture(run.as_ref(), &self.marks));
         }
 
         if let Some(time) = self.tip.take().map(|tip| tip.now()) {
@@ -293,6 +315,7 @@ impl History {
         fork.inputs.truncate(kept);
         fork.keyframes.retain(|keyframe| keyframe.position <= position);
         fork.tip = None;
+        fork.bookmark = None;
         fork.formats_until = 0;
         fork.recent.retain(|step| step.index < position);
         fork.end = time;
@@ -326,9 +349,9 @@ impl History {
         steps
     }
 
-    /// Returns the total number of messages in all keyframes.
-    pub(crate) fn keyframe_message_count(&self) -> usize {
-        self.keyframes.iter().map(|keyframe| keyframe.message_count).sum()
+    /// Returns the total weight of all keyframes.
+    pub(crate) fn keyframe_weight(&self) -> usize {
+        self.keyframes.iter().map(|keyframe| keyframe.weight).sum()
     }
 
     /// Returns the number of keyframes and of cached blocks.
@@ -367,15 +390,14 @@ impl History {
     }
 
     /// Returns the latest snapshot at or before both `position` and `time`.
-    fn nearest_snapshot(&self, position: StepIndex, time: Time) -> Box<dyn Run> {
-        if let Some(tip) = &self.tip
-            && position >= self.len()
-            && tip.now() <= time
-        {
-            return tip.snapshot();
-        }
+    fn nearest_snapshot(&self, position: StepIndex, time: Time) -> &dyn Run {
         let after = self.keyframes.partition_point(|keyframe| keyframe.position <= position);
-        self.keyframes[after - 1].run.snapshot()
+        let keyframe = &self.keyframes[after - 1].run;
+
+        let others = self.bookmark.iter().chain(&self.tip);
+        let earlier = others.filter(|run| run.next_step() <= position && run.now() <= time);
+        let latest = [keyframe].into_iter().chain(earlier).max_by_key(|run| run.next_step());
+        latest.unwrap_or(keyframe).as_ref()
     }
 
     fn thin_keyframes(&mut self) {
@@ -383,7 +405,7 @@ impl History {
             KEYFRAME_BACKLOG_ALLOWANCE + BACKLOG_ALLOWANCE_PER_STEP * self.len() as usize;
         let too_heavy = |history: &History| {
             history.keyframes.len() > KEYFRAMES_MAX
-                || history.keyframe_message_count() > MAX_KEYFRAME_MESSAGES
+                || history.keyframe_weight() > KEYFRAME_WEIGHT_MAX
                 || history.snapshots().map(|run| run.messages_in_flight()).sum::<usize>()
                     > backlog_max
         };

@@ -61,6 +61,7 @@ pub(crate) use recast::Recast;
 pub(crate) use replay::Replay;
 pub use replay::{KnownRun, PastActions};
 pub(crate) use runs::recording_line;
+pub(crate) use seek::STEPS_PER_PRESS;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
 pub(crate) use undo::LearnerAction;
 
@@ -395,9 +396,19 @@ impl Session {
         run
     }
 
-    /// Plays a computed step again with its text, and returns it with the run just after it.
-    pub(crate) fn replayed_step(&self, step: StepIndex) -> (Box<Step>, Box<dyn Run>) {
-        let mut run = self.history().run_at(step, self.marks().time_at(step + 1));
+    /// Makes it quick to replay the steps that follow `run`, which is an earlier state of the current run.
+    pub(crate) fn set_bookmark(&mut self, run: Box<dyn Run>) {
+        self.history_mut().bookmark = Some(run.into());
+    }
+
+    /// Plays a computed step again with its text, and returns it with the run just after it. `previous` is the run that an
+    /// earlier call has returned, which saves work.
+    pub(crate) fn replayed_step(
+        &self,
+        step: StepIndex,
+        previous: Option<Box<dyn Run>>,
+    ) -> (Box<Step>, Box<dyn Run>) {
+        let mut run = self.history().run_from(previous, step, self.marks().time_at(step + 1));
         (self.history().replay(run.as_mut()), run)
     }
 

@@ -191,10 +191,10 @@ impl Session {
         Script { setup: self.setup().clone(), lines, digest: Some(run.digest()) }
     }
 
-    /// Returns the total number of messages in the current run's keyframes.
+    /// Returns the total weight of the current run's keyframes.
     #[cfg(test)]
-    pub(crate) fn keyframe_message_count(&self) -> usize {
-        self.history().keyframe_message_count()
+    pub(crate) fn keyframe_weight(&self) -> usize {
+        self.history().keyframe_weight()
     }
 
     /// Returns the current run's number of keyframes and of cached step blocks.

@@ -24,6 +24,10 @@ pub const REPLAY_MAX: u64 = 150_000;
 /// Maximum number of steps in a run.
 pub const STEPS_MAX: StepIndex = 1_000_000;
 
+/// Number of steps that a browser plays in less than a tenth of a second. At a high load, it ends a lab's warm-up, the
+/// look-ahead after an action, and a *Step* that finds no news.
+pub(crate) const STEPS_PER_PRESS: StepIndex = 15_000;
+
 /// Time for which a cluster serves its clients before its lab opens.
 const CLUSTER_WARM_UP: Span = Span::from_ms(1_200);
 
@@ -255,7 +259,7 @@ impl Session {
         };
 
         for _ in 0..200 {
-            if works(self) || self.clock() > Time(20_000_000) {
+            if works(self) || self.clock() > Time(20_000_000) || self.position() > STEPS_PER_PRESS {
                 break;
             }
             self.step_to_change_within(Span::from_ms(250));
@@ -274,7 +278,9 @@ impl Session {
         }
 
         for _ in 0..100 {
-            if has_picture && (self.clock() < Time(1_000_000) || has_no_answer(self)) {
+            if self.position() > STEPS_PER_PRESS {
+                break;
+            } else if has_picture && (self.clock() < Time(1_000_000) || has_no_answer(self)) {
                 self.play_for(Span::from_ms(100), 10_000);
             } else if !has_picture && has_no_answer(self) && works(self) {
                 // A cluster without clients counts its first answers in a step after its start-up.

@@ -197,6 +197,38 @@ pub fn measure_slowest_step() -> Vec<(String, f64)> {
     crashes.map(measure).to_vec()
 }
 
+/// Presses *Step* three times at the largest rate of requests. Returns the longest frame, and the longest time from a
+/// press to its moment.
+pub fn measure_steps_at_high_load() -> Vec<(String, f64)> {
+    let measure = |lab| {
+        let page = Page::open(&format!("#/lab/{lab}?seed=1&rate=5000"));
+        page.wait_for_control("Step");
+        let times = page.eval_async(
+            "const frame = () => new Promise(it => requestAnimationFrame(() => setTimeout(it)));
+             (async () => {
+               let longestFrame = 0, longestStep = 0;
+               for (let press = 0; press < 3; press++) {
+                 const begin = performance.now();
+                 let last = begin;
+                 document.querySelector('.transport .step').click();
+                 do {
+                   await frame();
+                   longestFrame = Math.max(longestFrame, performance.now() - last);
+                   last = performance.now();
+                 } while (document.querySelector('[data-playing=true]'));
+                 longestStep = Math.max(longestStep, last - begin);
+               }
+               done([longestFrame, longestStep]);
+             })();",
+        );
+
+        let names = ["frame", "step"].map(|it| format!("page/high-load/{lab}/longest-{it}"));
+        names.into_iter().zip(to_f64_vec(&times).into_iter().map(|ms| ms * 1e6))
+    };
+
+    ["breaker", "retry", "shed"].into_iter().flat_map(measure).collect()
+}
+
 /// Presses through each story of the first hour, with motion. Returns the longest times from a press to the next paint,
 /// and to its stop.
 pub fn measure_stories() -> Vec<(String, f64)> {

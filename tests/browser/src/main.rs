@@ -100,6 +100,7 @@ fn main() {
                 .chain(frame_timing::measure_hands())
                 .chain(frame_timing::measure_full_lanes())
                 .chain(frame_timing::measure_slowest_step())
+                .chain(frame_timing::measure_steps_at_high_load())
                 .chain(frame_timing::measure_stories())
                 .chain(loading::measure_load_times())
             {

@@ -3,7 +3,8 @@
 use faultline_controller::{Direction, Environment, PlaybackMsg};
 use faultline_play::analysis::compare::Move;
 use faultline_play::explain::announce::Level;
-use faultline_sim::Time;
+use faultline_play::explain::walk::Moments;
+use faultline_sim::{Span, Time};
 
 use super::player::{FRAME_MS, MOVING, Player, STILL};
 
@@ -81,4 +82,49 @@ fn a_request_to_pause_ends_a_step() {
 
     player.send(PlaybackMsg::SetPlaying(false));
     assert!(!player.is_playing() && !player.has_frame_request);
+}
+
+#[test]
+fn at_a_high_load_a_step_searches_in_slices_and_finds_the_same_moments() {
+    let mut player = Player::open("/lab/breaker?seed=1&rate=2000", STILL);
+    player.act("crash s1");
+
+    for _ in 0..6 {
+        player.step(Direction::Forward);
+
+        let expected = Moments::default().next(player.session());
+        player.step(Direction::Forward);
+        assert_eq!(player.controller.display(0).moment(), Some(&expected));
+    }
+
+    let start = player.clock();
+    player.step(Direction::Back);
+    assert!(player.clock() < start);
+}
+
+#[test]
+fn a_long_search_shows_its_progress_and_the_next_press_cancels_it() {
+    let mut player = Player::open("/lab/shed?seed=1&rate=5000", STILL);
+    let start = player.clock();
+    player.send(PlaybackMsg::Step(Direction::Forward));
+    player.frame_after(0.0);
+    assert_eq!((player.headline(), player.clock()), ("search", start));
+
+    player.act("crash s1");
+    assert!(!player.is_playing());
+    assert_ne!(player.headline(), "search");
+}
+
+#[test]
+fn a_step_without_news_ends_earlier_at_a_high_load_and_says_how_far_it_went() {
+    let mut player = Player::open("/lab/breaker?seed=1&rate=1000&threads=100", STILL);
+    let quiet_span = (0..9).find_map(|_| {
+        let start = player.clock();
+        player.step(Direction::Forward);
+        player
+            .announcement
+            .contains("has happened in the last")
+            .then(|| player.clock().since(start))
+    });
+    assert!(quiet_span.unwrap() < Span::from_secs(5), "{quiet_span:?}");
 }

@@ -193,6 +193,9 @@ impl Player {
     /// Presses *Step* or *Back*, and waits for the end of the move.
     pub fn step(&mut self, direction: Direction) {
         self.send(PlaybackMsg::Step(direction));
+        while self.controller.playback().is_searching() {
+            self.frame_after(0.0);
+        }
         self.frame_after(0.0);
         self.frame_after(2_500.0);
     }

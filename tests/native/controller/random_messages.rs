@@ -10,6 +10,7 @@ use faultline_controller::{
 };
 use faultline_course::lesson;
 use faultline_play::analysis::compare::{Move, Question};
+use faultline_play::explain::walk::SentenceKey;
 use faultline_play::{ChipEdit, RunId, Session};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Input, MsgId, NodeId, StepIndex, Time};
@@ -260,11 +261,12 @@ impl Monkey {
         self.log.push("step, step and back".into());
         self.player.send(PlaybackMsg::Interrupt);
         let stage = self.lesson.as_ref().map(|host| host.lesson().solved_position());
-        let start = self.player.clock();
         self.player.step(Direction::Forward);
         let first = self.moment();
-        // A step of the greatest length has found no moment.
-        let is_moment = self.player.clock() < start + faultline_play::CHANGE_MAX;
+        let controller = &self.player.controller;
+        let mut moments =
+            (0..controller.runs().sides().len()).flat_map(|it| controller.display(it).moment());
+        let is_moment = moments.any(|it| !matches!(it.key, SentenceKey::Quiet(_)));
 
         self.player.step(Direction::Forward);
         // A lesson returns to the moment at which its task was solved.

@@ -1,11 +1,12 @@
 //! Turns firings into sentences: chooses the new ones and their causes, and merges like ones on several nodes.
 
+use std::cell::{Cell, LazyCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Index;
 use std::rc::Rc;
 
-use faultline_kit::Lab;
 use faultline_kit::words::comma_list;
+use faultline_kit::{Lab, Run};
 use faultline_sim::language::{translate, translate_plural};
 use faultline_sim::stage::Priority;
 use faultline_sim::{Cause, Claim, Fact, NodeId, StepIndex, Time, tr};
@@ -39,7 +40,11 @@ pub(super) struct Firing {
 
 /// Firings in the order in which they happened.
 #[derive(Default)]
-pub(super) struct Firings(Vec<Firing>);
+pub(super) struct Firings {
+    all: Vec<Firing>,
+    /// The run after the firing that was replayed last.
+    replayed: Cell<Option<Box<dyn Run>>>,
+}
 
 /// A position in [`Firings`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,17 +64,17 @@ impl Index<FiringId> for Firings {
     type Output = Firing;
 
     fn index(&self, id: FiringId) -> &Firing {
-        &self.0[id.0]
+        &self.all[id.0]
     }
 }
 
 impl Firings {
     pub fn push(&mut self, firing: Firing) {
-        self.0.push(firing);
+        self.all.push(firing);
     }
 
     pub(crate) fn forget_before(&mut self, time: Time) {
-        self.0.retain(|it| it.time >= time);
+        self.all.retain(|it| it.time >= time);
     }
 
     /// Returns the sentences, in order.
@@ -130,7 +135,7 @@ impl Firings {
             let mut rules = vec![self[subject].rule];
             let mut effect = self[subject].step;
             let ancestors = std::iter::successors(parent(&effect), parent);
-            for step in ancestors.take_while(|it| *it >= self.0[0].step) {
+            for step in ancestors.take_while(|it| *it >= self.all[0].step) {
                 let causes = self.of_step(step);
                 if causes.is_empty() {
                     continue;
@@ -182,7 +187,7 @@ impl Firings {
         }
 
         let mut effect = chosen[&id];
-        let start = self.0.partition_point(|it| it.time + INTERVAL < firing.time);
+        let start = self.all.partition_point(|it| it.time + INTERVAL < firing.time);
         for other in self.ids(start).take_while(|it| self[*it].time <= firing.time + INTERVAL) {
             // Prevents "n1 commits the entry" before "n2 and n3 store it", because a group has the time of its last node.
             // Case: raft `an-entry-is-stored-before-it-is-committed`.
@@ -211,11 +216,11 @@ impl Firings {
     }
 
     fn ids(&self, start: usize) -> impl Iterator<Item = FiringId> + use<> {
-        (start..self.0.len()).map(FiringId)
+        (start..self.all.len()).map(FiringId)
     }
 
     fn of_step(&self, step: StepIndex) -> Vec<FiringId> {
-        let start = self.0.partition_point(|it| it.step < step);
+        let start = self.all.partition_point(|it| it.step < step);
         self.ids(start).take_while(|it| self[*it].step == step).collect()
     }
 
@@ -226,29 +231,42 @@ impl Firings {
     /// Replays a firing, and returns the values that its sentence shows.
     fn arguments(&self, session: &Session, id: FiringId) -> Arguments {
         let firing = &self[id];
-        let (step, run) = session.replayed_step(firing.step);
-        let scene = run.outline();
+        let is_shown = |name: &str| firing.forms[0].contains(&format!("{{{name}}}"));
+        let count = firing.forms[0].replace("{nodes}", "").matches('{').count();
+        if count == 0 {
+            return Arguments::new();
+        }
 
+        let (step, run) = session.replayed_step(firing.step, self.replayed.take());
+        let scene = LazyCell::new(|| run.outline());
         let node_or_text = |value: String| {
-            let node = scene.nodes.iter().map(|it| it.id).find(|id| id.to_string() == value);
+            // The scene is costly, and a number needs none.
+            let nodes = if value.starts_with(char::is_numeric) { &[] } else { &scene.nodes[..] };
+            let node = nodes.iter().map(|it| it.id).find(|id| id.to_string() == value);
             node.map_or(Fact::Text(value), Fact::from)
         };
         let of_reason = run.decisions().swap_remove(firing.position).arguments.into_iter();
+        let of_reason = of_reason.filter(|(name, _)| is_shown(name));
         let mut all: Arguments = of_reason.map(|(name, it)| (name, node_or_text(it))).collect();
 
-        if let Cause::Deliver(message) = &step.cause {
+        if let Cause::Deliver(message) = &step.cause
+            && is_shown("sender")
+        {
             all.push(("sender", message.from.into()));
         }
-        let asked = [("asked", Fact::Text(comma_list(&firing.commands)))].into_iter();
-        let node = scene.nodes.iter().find(|it| it.id == firing.node);
-        let fields = node.into_iter().flat_map(|it| &it.view.fields);
-        for (name, value) in asked.chain(fields.map(|it| (it.name, it.value.clone().into()))) {
-            if all.iter().all(|(known, _)| *known != name) {
-                all.push((name, value));
+        if all.len() < count {
+            let asked = [("asked", Fact::Text(comma_list(&firing.commands)))].into_iter();
+            let node = scene.nodes.iter().find(|it| it.id == firing.node);
+            let fields = node.into_iter().flat_map(|it| &it.view.fields);
+            for (name, value) in asked.chain(fields.map(|it| (it.name, it.value.clone().into()))) {
+                if is_shown(name) && all.iter().all(|(known, _)| *known != name) {
+                    all.push((name, value));
+                }
             }
         }
 
-        all.retain(|(name, _)| firing.forms[0].contains(&format!("{{{name}}}")));
+        drop(scene);
+        self.replayed.set(Some(run));
         all
     }
 

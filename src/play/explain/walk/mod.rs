@@ -27,7 +27,7 @@ use serde::Serialize;
 
 use crate::explain::headline::CheckedHeadline;
 use crate::story::Caption;
-use crate::{CHANGE_MAX, RunId, Session};
+use crate::{RunId, Session};
 use news::News;
 use scanner::Scanner;
 
@@ -110,23 +110,45 @@ pub struct Moment {
 pub struct Moments {
     /// The scanned run with its number of the learner's inputs, and the scan.
     scan: Option<((RunId, usize), Scanner)>,
+    /// The steps that are left of the current slice, if the work is done in slices.
+    steps_left: Option<u64>,
 }
 
 impl Moments {
-    /// Returns the next moment. If there is none within [`CHANGE_MAX`], returns an outcome that says so.
+    /// Limits the steps of the following calls. Their results count only if [`end_slice`](Self::end_slice) says so.
+    pub fn begin_slice(&mut self, steps: u64) {
+        self.steps_left = Some(steps);
+    }
+
+    /// Returns the time that the scan has reached, if the slice was too short. The same calls then continue the scan.
+    pub fn end_slice(&mut self) -> Option<Time> {
+        let reached = self.scan.as_ref().filter(|_| self.is_interrupted()).map(|it| it.1.clock());
+        self.steps_left = None;
+        reached
+    }
+
+    fn is_interrupted(&self) -> bool {
+        self.steps_left == Some(0)
+    }
+
+    /// Returns the next moment. If there is none within [`CHANGE_MAX`](crate::CHANGE_MAX), or within less at a high load, returns an outcome
+    /// that says so.
     pub fn next(&mut self, session: &Session) -> Moment {
         self.after(session, session.clock())
     }
 
     /// Like [`next`](Self::next), from a time that is not before the playhead.
     pub fn after(&mut self, session: &Session, now: Time) -> Moment {
-        let limit = now + CHANGE_MAX;
-        let scanner = self.scanner(session, session.clock());
-        scanner.scan(limit, |latest| latest.time > now);
+        let scanner = self.scan(session, session.clock(), |it| it.horizon(now), |it| it.time > now);
+        let limit = scanner.horizon(now);
 
-        let next = scanner.found.iter().find(|it| now < it.time && it.time <= limit);
-        let quiet = || scanner.moment_without_news(now, limit).with_key(SentenceKey::Quiet(now));
-        next.cloned().unwrap_or_else(quiet)
+        match scanner.found.iter().find(|it| now < it.time && it.time <= limit) {
+            Some(next) => next.clone(),
+            None if scanner.steps_left == 0 => {
+                Moment::new(now, Source::Trace, CheckedHeadline::notice("", ""))
+            }
+            None => scanner.moment_without_news(now, limit).with_key(SentenceKey::Quiet(now)),
+        }
     }
 
     /// Returns the latest moment before the playhead.
@@ -137,21 +159,35 @@ impl Moments {
 
     /// Returns the moments from the last action up to `until`. Earlier ones are included if they are already known.
     pub fn up_to(&mut self, session: &Session, until: Time) -> &[Moment] {
-        let scanner = self.scanner(session, until.min(session.clock()));
-        scanner.scan(until, |latest| latest.time >= until);
+        let time = until.min(session.clock());
+        let scanner = self.scan(session, time, |_| until, |latest| latest.time >= until);
         &scanner.found[..scanner.found.partition_point(|it| it.time <= until)]
     }
 
-    /// Returns a scan that begins no later than the last action up to `time`.
-    fn scanner(&mut self, session: &Session, time: Time) -> &mut Scanner {
+    /// Continues a scan that begins no later than the last action up to `time`.
+    fn scan(
+        &mut self,
+        session: &Session,
+        time: Time,
+        limit: impl Fn(&Scanner) -> Time,
+        is_enough: impl Fn(&Moment) -> bool,
+    ) -> &Scanner {
         let run = (session.run_id(), session.inputs().filter(|it| !it.is_scripted()).count());
         let actions = session.inputs().map(|it| it.time).take_while(|it| *it <= time);
         let start = actions.last().unwrap_or(Time::ZERO);
 
+        // The calls after an interruption must not discard the scan that the next slice continues.
+        let may_discard = !self.is_interrupted();
         self.scan.take_if(|(known, scanner)| {
-            *known != run || !(scanner.start..=scanner.clock()).contains(&start)
+            may_discard && (*known != run || !(scanner.start..=scanner.clock()).contains(&start))
         });
-        &mut self.scan.get_or_insert_with(|| (run, Scanner::new(session, start, None, true))).1
+        let new = || (run, Scanner::new(session, start, None, true));
+        let (_, scanner) = self.scan.get_or_insert_with(new);
+
+        scanner.steps_left = self.steps_left.unwrap_or(u64::MAX);
+        scanner.scan(limit, is_enough);
+        self.steps_left = self.steps_left.and(Some(scanner.steps_left));
+        scanner
     }
 }
 
@@ -161,14 +197,14 @@ pub fn walk(session: &Session, end: Time) -> Vec<Moment> {
     let stops = lines.any(|line| line.act == crate::script::Action::Stop);
 
     let mut scanner = Scanner::new(session, Time::ZERO, stops.then_some(end), true);
-    scanner.scan(end, |_| false);
+    scanner.scan(|_| end, |_| false);
     scanner.found
 }
 
 /// Returns what happens from the playhead up to `end`, without the script's captions and without an outcome.
 pub fn events(session: &Session, end: Time) -> Vec<Moment> {
     let mut scanner = Scanner::new(session, session.clock(), Some(end), false);
-    scanner.scan(end, |_| false);
+    scanner.scan(|_| end, |_| false);
     scanner.found.retain(|it| it.source != Source::Outcome);
     scanner.found
 }

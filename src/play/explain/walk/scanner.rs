@@ -13,6 +13,7 @@ use super::news::{News, into_moments};
 use super::{INTERVAL, Moment, OUTCOME_DELAY, Source, Topic, outcome, sentences};
 use crate::explain::actions::tell_steps;
 use crate::explain::headline::CheckedHeadline;
+use crate::session::STEPS_PER_PRESS;
 use crate::{CHANGE_MAX, MarkKind, Recorded, STEPS_PER_MOVE_MAX, Session};
 
 pub(super) struct Scanner {
@@ -23,6 +24,10 @@ pub(super) struct Scanner {
     pub start: Time,
     /// The time beyond which the run is not played, if any.
     end: Option<Time>,
+    /// The next step to [recall](Scanner::recall), until the scan has begun.
+    unrecalled: Option<StepIndex>,
+    /// The number of steps after which the scan is interrupted.
+    pub steps_left: u64,
     /// The moments that are final, in order.
     pub found: Vec<Moment>,
     /// The news that is not final, except for the decisions.
@@ -53,26 +58,25 @@ struct SinceAction {
 
 impl Scanner {
     pub fn new(session: &Session, start: Time, end: Option<Time>, tells_captions: bool) -> Scanner {
-        let mut scanner = Scanner {
+        Scanner {
             copy: session.copy(),
             tells_captions,
             start,
             end,
+            unrecalled: Some(0),
+            steps_left: u64::MAX,
             found: Vec::new(),
             news: Vec::new(),
             latest_news: None,
             decisions: Decisions::new(session.lab()),
             recovering_since: None,
             since_action: SinceAction { time: start, ..SinceAction::default() },
-        };
-        scanner.recall();
-        scanner.examine(start);
-        scanner
+        }
     }
 
     /// Replays the steps before the start that affect the walk after it: those of the learner's requests, and the last
     /// ones before the action. A scan then finds the same moments, wherever it starts.
-    fn recall(&mut self) {
+    fn recall(&mut self, mut next: StepIndex) {
         let first_step = |time| self.copy.marks().between(time, time).start;
         let start = first_step(self.start);
         let recent = first_step(Time(self.start.0.saturating_sub(OUTAGE_MEMORY.us())));
@@ -80,8 +84,11 @@ impl Scanner {
         let commands: Vec<StepIndex> =
             commands.map(|it| it.step).filter(|it| *it < recent).collect();
 
-        let mut next = 0;
         while next < start {
+            if self.steps_left == 0 {
+                self.unrecalled = Some(next);
+                return;
+            }
             if !self.decisions.is_following_request() {
                 next = commands.iter().copied().find(|it| *it >= next).unwrap_or(recent.max(next));
             }
@@ -93,18 +100,36 @@ impl Scanner {
             }
 
             self.decisions.observe(&self.last_event());
+            self.steps_left -= 1;
             next += 1;
         }
+
         self.copy.seek_step(start);
+        self.examine(self.start);
     }
 
     pub fn clock(&self) -> Time {
-        self.copy.clock()
+        if self.unrecalled.is_some() { self.start } else { self.copy.clock() }
     }
 
-    /// Scans until the moments up to `limit` are final, or until the latest final one is enough.
-    pub(crate) fn scan(&mut self, limit: Time, is_enough: impl Fn(&Moment) -> bool) {
-        while !self.found.last().is_some_and(&is_enough) && !self.is_final(limit) {
+    /// Returns the latest time to which a *Step* from `now` may go. It is known once the scan has passed it.
+    pub fn horizon(&self, now: Time) -> Time {
+        let marks = self.copy.marks();
+        let last = marks.get(marks.after(now) + STEPS_PER_PRESS);
+        let busy = last.map(|it| Time(it.time.0.next_multiple_of(INTERVAL.us())));
+        busy.into_iter().fold(now + CHANGE_MAX, Time::min)
+    }
+
+    /// Scans until the moments up to `limit` are final, until the latest final one is enough, or until no steps are left.
+    pub fn scan(&mut self, limit: impl Fn(&Scanner) -> Time, is_enough: impl Fn(&Moment) -> bool) {
+        if let Some(next) = self.unrecalled.take() {
+            self.recall(next);
+        }
+
+        while self.steps_left > 0
+            && !self.found.last().is_some_and(&is_enough)
+            && !self.is_final(limit(self))
+        {
             let now = self.clock();
             let tick = Time((now.0 + 1).next_multiple_of(INTERVAL.us()));
             let next = [self.copy.next_at(), self.end].into_iter().flatten().fold(tick, Time::min);
@@ -143,6 +168,7 @@ impl Scanner {
         while self.copy.step_if_due(time) {
             events.push(self.last_event());
         }
+        self.steps_left = self.steps_left.saturating_sub(events.len() as u64);
         if self.clock() != time {
             return;
         }
@@ -206,6 +232,7 @@ impl Scanner {
         let headline = CheckedHeadline::wordless(self.copy.lab(), &*before, &scene).id;
         self.since_action =
             SinceAction { time, inputs: inputs.to_vec(), headline, ..SinceAction::default() };
+        self.copy.set_bookmark(before);
 
         let present = |scene: &Scene| scene.faults.iter().filter(|it| it.present).count();
         let is_repair = present(&self.copy.run().outline()) < present(&scene);
@@ -384,7 +411,8 @@ impl Scanner {
         if let Some(index) = first_reaction.filter(|_| inputs.is_empty()) {
             news[index].topic.source = Source::Action;
         } else {
-            let steps: Vec<_> = inputs.iter().filter_map(|it| self.copy.step_at(it.step)).collect();
+            let steps: Vec<_> =
+                inputs.iter().map(|it| self.copy.replayed_step(it.step, None).0.into()).collect();
             news.push(News::new(
                 self.since_action.time,
                 Source::Action,

@@ -197,7 +197,7 @@ fn message_backlog_at_a_paused_node_does_not_bloat_keyframes() {
         session.play_for(Span::from_secs(10), 10_000);
     }
     assert!(session.scene().messages.len() > 10_000, "there is a backlog");
-    assert!(session.keyframe_message_count() <= 400_000, "{}", session.keyframe_message_count());
+    assert!(session.keyframe_weight() <= 400_000, "{}", session.keyframe_weight());
     assert_eq!(session.seek_step(30_000).to.0, 30_000);
 }
 
