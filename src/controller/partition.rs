@@ -1,11 +1,12 @@
 //! The partition editor, which assigns nodes to groups before the partition is applied.
 
 use std::collections::BTreeMap;
+use std::iter::repeat;
 
 use faultline_diagrams::ring_picture::NO_GROUP;
 use faultline_sim::{Condition, Input, Look, NodeId, Scene, SharedSort, tr};
 
-use crate::hands::network::is_client;
+use crate::hands::network::{is_client, sides};
 use crate::{Controller, Shared};
 
 /// A draft partition: each node's group, shown as a letter.
@@ -130,7 +131,7 @@ impl Controller {
     pub(crate) fn edit_partition(&mut self, side: usize, edit: PartitionEdit) {
         let scene = &self.displays[side].scene;
         let open_draft = self.draft_partition.as_deref().cloned();
-        let mut draft = open_draft.unwrap_or_else(|| single_group_draft(scene));
+        let mut draft = open_draft.unwrap_or_else(|| present_groups(scene));
 
         match edit {
             PartitionEdit::ToggleEditor if self.draft_partition.take().is_some() => return,
@@ -157,9 +158,14 @@ impl Controller {
     }
 }
 
-/// Returns a draft with all nodes in one group.
-fn single_group_draft(scene: &Scene) -> PartitionDraft {
-    PartitionDraft::new(scene.nodes.iter().map(|node| (node.id, 0)))
+/// Returns a draft with the network's present sides, the largest first. Sides beyond the last group join that group.
+fn present_groups(scene: &Scene) -> PartitionDraft {
+    let mut sides = sides(scene);
+    sides.shared_sort_by_key(|side| std::cmp::Reverse(side.len()));
+
+    let groups = (0..).map(|it: usize| it.min(usize::from(PartitionDraft::MAX_GROUPS - 1)) as u8);
+    let members = sides.into_iter().zip(groups);
+    PartitionDraft::new(members.flat_map(|(side, group)| side.into_iter().zip(repeat(group))))
 }
 
 /// Returns the groups of a preset partition.

@@ -107,3 +107,13 @@ fn an_invalid_setting_leaves_the_run_as_it_is() {
     player.send(Edit::ReplayWith("nodes", 1_000));
     assert_eq!((player.session().runs().len(), player.crashed_nodes(0)), (1, vec!["n4".into()]));
 }
+
+#[test]
+fn the_partition_editor_starts_with_the_present_sides() {
+    let mut player = Player::open("/lab/bully?seed=1", STILL);
+    player.act("partition n4 n5 | n1 n2 n3");
+    player.send(Edit::Partition(PartitionEdit::ToggleEditor));
+
+    let letters = player.controller.draft_partition().unwrap().letters();
+    assert_eq!(letters.iter().map(|it| it.1).collect::<String>(), "AAABB");
+}
