@@ -12,8 +12,8 @@ use crate::browser;
 
 #[derive(Default)]
 struct Positions {
-    /// The URL hash of the page that is rendered.
-    shown: String,
+    /// The URL hash of the page that is rendered, once there is one.
+    shown: Option<String>,
     by_hash: BTreeMap<String, f64>,
 }
 
@@ -29,7 +29,7 @@ impl ScrollMemory {
         let recorded = positions.clone();
         let record = move |_: &_| {
             let Positions { shown, by_hash } = &mut *recorded.borrow_mut();
-            if *shown == browser::hash() {
+            if let Some(shown) = shown.as_ref().filter(|it| **it == browser::hash()) {
                 by_hash.insert(shown.clone(), browser::window().scroll_y().unwrap_or_default());
             }
         };
@@ -38,18 +38,23 @@ impl ScrollMemory {
         ScrollMemory { positions, _listener }
     }
 
-    /// Restores the position if the browser has returned to an earlier entry of its history. Call this method once the
-    /// page of a new URL has been rendered.
+    /// Restores the position if the browser has returned to an earlier entry of its history. A new page starts at its
+    /// top, unless it has put the focus somewhere. Call this method once the page of a new URL has been rendered.
     pub fn on_page_shown(&self) {
         let Positions { shown, by_hash } = &mut *self.positions.borrow_mut();
         let Ok(history) = browser::window().history() else { return };
 
-        *shown = browser::hash();
+        let hash = browser::hash();
+        let follows_page = shown.replace(hash.clone()).is_some();
+
         // A new entry has no state, so the state marks the entries that have been shown.
         if history.state().is_ok_and(|state| state.is_null()) {
-            by_hash.remove(shown);
+            by_hash.remove(&hash);
             let _ = history.replace_state(&JsValue::TRUE, "");
-        } else if let Some(&top) = by_hash.get(shown) {
+            if follows_page && browser::focus_is_lost() {
+                browser::window().scroll_to_with_x_and_y(0.0, 0.0);
+            }
+        } else if let Some(&top) = by_hash.get(&hash) {
             browser::window().scroll_to_with_x_and_y(0.0, top);
         }
     }
