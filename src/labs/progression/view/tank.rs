@@ -225,7 +225,9 @@ fn rate_labels(service: &ServiceView, is_wide: bool) -> [(String, String); 2] {
 
     match kind.name {
         "memory-leak" => {
-            let (leak, cleanup) = if !is_wide {
+            let (leak, cleanup) = if !is_wide && service.hangs {
+                (tr!("of memory" => "Leaked"), tr!("of memory" => "Freed"))
+            } else if !is_wide {
                 (tr!("Leak"), tr!("Clean-up"))
             } else if !service.has_unfixed_defect() {
                 (tr!("Nothing leaks"), tr!("A clean-up can free"))

@@ -209,8 +209,7 @@ impl Facts {
         let replies = self.replies.len() as u64;
         if self.pool.waiting() == 0
             && self.capacity > 2 * REPLIES_MAX
-            && replies <= REPLIES_MAX
-            && replies + self.duplicates > 0
+            && (1..=REPLIES_MAX).contains(&replies)
         {
             return self.draw_replies(sheet, tray);
         }

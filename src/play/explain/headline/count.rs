@@ -33,6 +33,8 @@ impl CountText {
             (capitalized(translate(service.users)), tr!("{failed} not served"))
         };
 
+        // An idle client may be about to get its first answer, so it is no news beside the others.
+        let idle = if idle == count.total() { idle } else { 0 };
         let states = [
             (served, UserState::Served, tr!("{served} served")),
             (late, UserState::Late, tr!("{late} served late")),

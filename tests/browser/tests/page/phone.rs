@@ -1,5 +1,7 @@
 //! Lessons in the room that a phone's browser leaves, operated by touching coordinates.
 
+use std::cell::Cell;
+
 use browser::Page;
 use faultline::labs::{CHALLENGES, LESSONS};
 use faultline_course::course::PATHS;
@@ -9,14 +11,17 @@ use crate::sample::exercises_under_test;
 
 const SIZES: [(u32, u32); 3] = [(390, 664), (360, 640), (664, 390)];
 
-struct Phone(Page);
+/// A page, and the time of the latest touch in seconds. Touches are dated a second apart, so none is a double tap.
+struct Phone(Page, Cell<u64>);
 
 impl Phone {
     fn new((width, height): (u32, u32)) -> Phone {
         let page = Page::blank();
         page.set_viewport_size(width, height);
         page.emulate_media("prefers-reduced-motion", "reduce");
-        Phone(page)
+        let now =
+            page.eval("Math.round(Date.now() / 1000)").as_u64().expect("the page has a clock");
+        Phone(page, Cell::new(now))
     }
 
     fn open(&self, id: &str) {
@@ -46,8 +51,9 @@ impl Phone {
         let lands = format!("({element}).contains(document.elementFromPoint({x}, {y}))");
         assert_eq!(self.0.eval(&lands), true, "a touch on {css} {text} lands on another element");
 
+        self.1.update(|it| it + 1);
         let touch = |kind, points| {
-            let event = json!({ "type": kind, "touchPoints": points });
+            let event = json!({ "type": kind, "touchPoints": points, "timestamp": self.1.get() });
             self.0.send_cdp_command("Input.dispatchTouchEvent", event);
         };
         touch("touchStart", json!([{ "x": x, "y": y }]));

@@ -57,7 +57,6 @@ fn a_story_keeps_its_figures_through_exploring_and_a_reload() {
     assert!(page.has_control("Play") && page.has_control("Failure: The failure ended…"));
     page.click("Break it yourself");
     page.goto("#/lab/raft");
-    page.click("Back to the story");
     page.click("Write x = 6");
     assert_eq!(page.eval("!!document.querySelector('.invitation')"), false);
 }
