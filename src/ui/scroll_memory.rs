@@ -51,7 +51,7 @@ impl ScrollMemory {
         if history.state().is_ok_and(|state| state.is_null()) {
             by_hash.remove(&hash);
             let _ = history.replace_state(&JsValue::TRUE, "");
-            if follows_page && browser::focus_is_lost() {
+            if follows_page && (browser::focus_is_lost() || browser::focus_is_in("h1")) {
                 browser::window().scroll_to_with_x_and_y(0.0, 0.0);
             }
         } else if let Some(&top) = by_hash.get(&hash) {
