@@ -1,7 +1,5 @@
 //! Reads and rewrites `index.html`.
 //!
-//! `cargo xtask` and Trunk both read the `data-trunk` links. The first paint waits only for those with `data-first`.
-//!
 //! The `data-trunk` links in `index.html` are the only list of the page's files. Trunk reads the same links, so
 //! `trunk serve` works too. This module supports the kinds of link that the page uses, with Trunk's semantics, and
 //! rejects the others.
