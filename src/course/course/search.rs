@@ -20,7 +20,7 @@ const DEFINITIONS_MAX: usize = 2;
 const FILLERS: &str =
     "a an and are between difference do does how in is of or the to v versus vs what why";
 
-/// What a query has found, in the order of the page. In each list, matches by name come first.
+/// The results of a query, in the order of the page. In each list, matches by name come first.
 #[derive(Debug, Default, PartialEq)]
 pub struct Matches {
     /// The terms that the query names.
