@@ -5,6 +5,7 @@ use std::fmt::{Arguments, Write};
 use faultline_sim::language::markup::escape_html;
 use faultline_sim::stage::{Emblem, Key, Look, Sign};
 
+use crate::Point;
 use crate::fitting::Fitting;
 use crate::glyphs::{self, Glyph};
 use crate::mark::{Anchor, Box, Mark, MarkShape, Outline, Picture};
@@ -103,9 +104,7 @@ pub fn mark(svg: &mut String, Mark { key, at, ink }: &Mark) {
         MarkShape::Box(it) if key.0 == SHADOW => write_shadow(svg, x, y, it),
         MarkShape::Outline(it) if key.0 == SHADOW => write_outline_shadow(svg, (x, y), it),
         MarkShape::Box(it) => write_rect(svg, x, y, it),
-        MarkShape::Boxes(it, at) => {
-            at.iter().for_each(|point| write_rect(svg, x + point.x, y + point.y, it))
-        }
+        MarkShape::Boxes(it, places) => write_rects(svg, (x, y), it, places),
         MarkShape::Dot { size, look, letter } => write_dot(svg, (x, y), *size, *look, *letter),
         MarkShape::Sign { size, sign } => write_badge(svg, (x, y), *size, *sign),
         MarkShape::Glyph { glyph: which, size, paint } => {
@@ -242,19 +241,48 @@ fn write_outline_shadow(svg: &mut String, (x, y): (f64, f64), outline: &Outline)
 }
 
 fn write_rect(svg: &mut String, x: f64, y: f64, it: &Box) {
-    let Box { width, height, round, fill, edge, thick, dashed, hatched } = it;
-    let round = round.min(width / 2.0).min(height / 2.0);
+    let Box { width, height, .. } = it;
+    let round = corner_radius(it);
     let shape = format!(
-        "x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" rx=\"{round:.1}\""
+        "rect x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" rx=\"{round:.1}\""
     );
-    append(svg, format_args!("<rect {shape} fill=\"{}\"", fill.css()));
+    write_painted(svg, &shape, it);
+}
+
+/// Writes equal boxes as one path, because a long queue has hundreds and changes in most frames.
+fn write_rects(svg: &mut String, (x, y): (f64, f64), it: &Box, places: &[Point]) {
+    let r = corner_radius(it);
+    let across = it.width - 2.0 * r;
+    let down = it.height - 2.0 * r;
+    let arc = format!("a{r:.2} {r:.2} 0 0 1");
+    let outline = format!(
+        "h{across:.2}{arc} {r:.2} {r:.2}v{down:.2}{arc} -{r:.2} {r:.2}\
+         h-{across:.2}{arc} -{r:.2} -{r:.2}v-{down:.2}{arc} {r:.2} -{r:.2}z"
+    );
+
+    let mut shape = String::from("path d=\"");
+    for place in places {
+        append(&mut shape, format_args!("M{:.1} {:.1}{outline}", x + place.x + r, y + place.y));
+    }
+    shape.push('"');
+    write_painted(svg, &shape, it);
+}
+
+fn corner_radius(it: &Box) -> f64 {
+    it.round.min(it.width / 2.0).min(it.height / 2.0)
+}
+
+/// Writes an element with the fill and the edge of a box. `shape` is its name and its geometry.
+fn write_painted(svg: &mut String, shape: &str, it: &Box) {
+    let Box { fill, edge, thick, dashed, hatched, .. } = it;
+    append(svg, format_args!("<{shape} fill=\"{}\"", fill.css()));
 
     if *edge != Paint::None {
         append(svg, format_args!(" stroke=\"{}\" stroke-width=\"{thick:.1}\"", edge.css()));
     }
     svg.push_str(if *dashed { " stroke-dasharray=\"4 3\"/>" } else { "/>" });
     if *hatched {
-        append(svg, format_args!("<rect {shape} fill=\"url(#stage-hatch)\"/>"));
+        append(svg, format_args!("<{shape} fill=\"url(#stage-hatch)\"/>"));
     }
 }
 
@@ -314,7 +342,7 @@ fn write_dot(svg: &mut String, (x, y): (f64, f64), size: f64, look: Look, letter
             has_halo: false,
         };
 
-        let at = crate::Point { x: cx, y: cy + font * 0.36 };
+        let at = Point { x: cx, y: cy + font * 0.36 };
         mark(svg, &Mark { key: (Key::NONE, 0), at, ink });
     }
 }

@@ -13,6 +13,9 @@ use crate::number::px;
 /// The kinds of marks that move with a CSS transition. Others, such as messages, already move with simulated time.
 const GLIDING_KINDS: [&str; 4] = ["request", "coin", "knob", "runner"];
 
+/// The number of updates after which a mark that has stopped moving loses its transform.
+const UPDATES_TO_REST: u32 = 20;
+
 /// A group with one child for each mark.
 pub struct MarkLayer {
     pub root: Element,
@@ -22,9 +25,11 @@ pub struct MarkLayer {
 struct Shape {
     element: Element,
     mark: Mark,
-    /// The position at which the markup is drawn. A transform is added only when the mark moves, because each one adds
-    /// to the cost of painting every frame.
+    /// The position at which the markup is drawn. A mark has a transform only while it moves, because each one adds to
+    /// the cost of painting every frame.
     origin: Point,
+    /// The number of updates since the mark last moved.
+    still_updates: u32,
 }
 
 impl MarkLayer {
@@ -67,12 +72,12 @@ impl MarkLayer {
 
 impl Shape {
     fn new(mark: &Mark) -> Shape {
-        let glides =
-            matches!(mark.ink, MarkShape::Arm { .. }) || GLIDING_KINDS.contains(&mark.key.0.0);
+        let glides = glides(mark);
         let shape = Shape {
             element: new_group(),
             mark: mark.clone(),
             origin: if glides { xy(0.0, 0.0) } else { mark.at },
+            still_updates: 0,
         };
 
         let _ = shape.element.set_attribute("data-part", mark.key.0.0);
@@ -110,6 +115,13 @@ impl Shape {
         if has_moved || has_changed && matches!(mark.ink, MarkShape::Arm { .. }) {
             self.place();
         }
+
+        self.still_updates = if has_moved { 0 } else { self.still_updates.saturating_add(1) };
+        if self.still_updates == UPDATES_TO_REST && self.origin != mark.at && !glides(mark) {
+            self.origin = mark.at;
+            self.draw();
+            let _ = self.element.remove_attribute("transform");
+        }
     }
 
     fn draw(&self) {
@@ -138,6 +150,10 @@ impl Shape {
         }
         let _ = self.element.set_attribute("transform", &transform);
     }
+}
+
+fn glides(mark: &Mark) -> bool {
+    matches!(mark.ink, MarkShape::Arm { .. }) || GLIDING_KINDS.contains(&mark.key.0.0)
 }
 
 fn has_same_style(one: &Outline, other: &Outline) -> bool {
