@@ -86,6 +86,8 @@ pub(crate) struct History {
     tip: Option<Rc<dyn Run>>,
     /// A snapshot before the steps that are about to be replayed often. Keyframes are far apart in a long run.
     pub bookmark: Option<Rc<dyn Run>>,
+    /// The state after the last block that was replayed, so that reading a run in order replays each step once.
+    after_last_block: Option<Rc<dyn Run>>,
     /// The latest time reached.
     end: Time,
     cached_blocks: BTreeMap<StepIndex, StepBlock>,
@@ -135,6 +137,7 @@ impl History {
             keyframe_interval: INITIAL_KEYFRAME_INTERVAL,
             tip: None,
             bookmark: None,
+            after_last_block: None,
             end: Time::ZERO,
             cached_blocks: BTreeMap::new(),
             access_counter: 0,
@@ -289,6 +292,9 @@ impl History {
     /// Replays the run to renew its snapshots and cached steps, which hold translated text.
     pub fn retranslate(&mut self) {
         let Ok(mut run) = self.setup.start() else { return };
+        self.bookmark = None;
+        self.after_last_block = None;
+
         for Keyframe { position, .. } in std::mem::take(&mut self.keyframes) {
             while run.next_step() < position {
                 self.replay_without_recording(run.as_mut());
@@ -316,6 +322,7 @@ impl History {
         fork.keyframes.retain(|keyframe| keyframe.position <= position);
         fork.tip = None;
         fork.bookmark = None;
+        fork.after_last_block = None;
         fork.formats_until = 0;
         fork.recent.retain(|step| step.index < position);
         fork.end = time;
@@ -394,7 +401,7 @@ impl History {
         let after = self.keyframes.partition_point(|keyframe| keyframe.position <= position);
         let keyframe = &self.keyframes[after - 1].run;
 
-        let others = self.bookmark.iter().chain(&self.tip);
+        let others = self.bookmark.iter().chain(&self.after_last_block).chain(&self.tip);
         let earlier = others.filter(|run| run.next_step() <= position && run.now() <= time);
         let latest = [keyframe].into_iter().chain(earlier).max_by_key(|run| run.next_step());
         latest.unwrap_or(keyframe).as_ref()
@@ -444,6 +451,7 @@ impl History {
             let mut run = self.run_at(first, self.marks.time_at(first));
             let fresh: Vec<Rc<Step>> =
                 (have..wanted).map(|_| Rc::new(*self.replay(run.as_mut()))).collect();
+            self.after_last_block = Some(run.into());
             if have == 0 {
                 self.evict_if_full();
             }

@@ -69,7 +69,7 @@ impl Runs {
             self.invalidate_differences(
                 before.iter().map(|(_, step)| *step).min().unwrap_or_default(),
             );
-            self.find_differences();
+            self.find_differences(u64::MAX);
             if let Some(session) = self.single_session() {
                 session.finish_move();
             } else if self.sides[side].session.is_network_manual() {

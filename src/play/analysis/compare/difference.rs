@@ -119,15 +119,17 @@ impl Runs {
     }
 }
 
-/// Searches the steps that both runs have computed so far for the first difference.
-pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
+/// Searches the steps that both runs have computed so far for the first difference. Returns false if more than
+/// `max_steps` remained, so that another call must continue.
+pub(super) fn find_difference(first: &mut Side, other: &mut Side, max_steps: u64) -> bool {
     if other.first_difference.is_some() {
-        return;
+        return true;
     }
 
     let both = first.session.end().0.min(other.session.end().0);
-    while other.matching_steps < both {
-        let until = both.min(other.matching_steps + 256);
+    let end = both.min(other.matching_steps.saturating_add(max_steps));
+    while other.matching_steps < end {
+        let until = end.min(other.matching_steps + 256);
         let range = other.matching_steps..until;
         let ours = first.session.steps(range.clone());
         let theirs = other.session.steps(range.clone());
@@ -135,13 +137,16 @@ pub(super) fn find_difference(first: &mut Side, other: &mut Side) {
             Some(index) => {
                 other.matching_steps += index as StepIndex;
                 other.first_difference = describe_difference(first, other);
-                return;
+                return true;
             }
             None => other.matching_steps = until,
         }
     }
 
-    other.first_difference = describe_difference(first, other);
+    if end == both {
+        other.first_difference = describe_difference(first, other);
+    }
+    end == both
 }
 
 /// Describes the first step after the matching prefix, or returns `None` if a run has not reached it yet.

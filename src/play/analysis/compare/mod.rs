@@ -169,7 +169,7 @@ impl Runs {
         let Some((first, others)) = self.sides.split_first_mut() else { return };
         for other in others {
             if other.first_difference.take().is_some() {
-                difference::find_difference(first, other);
+                difference::find_difference(first, other, u64::MAX);
             }
         }
     }
@@ -327,12 +327,12 @@ impl Runs {
         let clock = |side: &usize| self.sides[*side].session.clock();
         order.shared_sort_by_key(clock);
 
+        let max_steps = *left;
         let mut has_reached = true;
         for side in order {
             has_reached &= self.sides[side].advance(time, left);
         }
-        self.find_differences();
-        has_reached
+        self.find_differences(max_steps) && has_reached
     }
 
     /// Applies an action filter to all runs from now on.
@@ -342,16 +342,20 @@ impl Runs {
 
     // ---- internals ----
 
-    /// Compares each side's newly computed steps with those of the first side.
-    fn find_differences(&mut self) {
+    /// Compares up to `max_steps` of each side's newly computed steps with those of the first side. Returns whether
+    /// that was enough.
+    fn find_differences(&mut self, max_steps: u64) -> bool {
         // A question is answered by its measures, and this search needs the text of every step.
         if matches!(self.kind, Kind::Labs(_)) || self.question.is_some() {
-            return;
+            return true;
         }
-        let [first, others @ ..] = self.sides.as_mut_slice() else { return };
+
+        let [first, others @ ..] = self.sides.as_mut_slice() else { return true };
+        let mut is_finished = true;
         for other in others {
-            difference::find_difference(first, other);
+            is_finished &= difference::find_difference(first, other, max_steps);
         }
+        is_finished
     }
 }
 
