@@ -451,7 +451,7 @@ fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         here.then_some(Stretch { from, to, text, apart, lasts })
     };
 
-    scene.faults.iter().filter_map(stretch).collect()
+    scene.faults.iter().filter_map(|it| stretch(it)).collect()
 }
 
 #[cfg(test)]

@@ -258,7 +258,7 @@ pub struct Scene {
     /// The settings of all links that have not been altered.
     pub default_link: LinkSettings,
     /// The fault records of the ledger.
-    pub faults: Vec<FaultRecord>,
+    pub faults: Vec<Rc<FaultRecord>>,
     /// The false alarms: cases in which a node was suspected although it was able to answer.
     pub false_alarms: Vec<Alarm>,
     /// The current internal error, whether or not users notice it.

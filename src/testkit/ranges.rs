@@ -3,7 +3,6 @@
 
 use faultline_kit::{Lab, Param, Setup};
 use faultline_play::analysis::search::{Attack, attack, run_until};
-use faultline_sim::faults::FaultRecord;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Scene, Span, Time};
 
@@ -69,7 +68,7 @@ pub(crate) fn ledger_contradiction(scene: &Scene) -> Option<String> {
     }
 
     // The ledger may still have a failure while it waits for proof of the recovery.
-    (failed && !scene.faults.iter().any(FaultRecord::has_open_failure)).then(|| {
+    (failed && !scene.faults.iter().any(|it| it.has_open_failure())).then(|| {
         let histories: Vec<_> = scene.faults.iter().map(|it| (&it.what, &it.history)).collect();
         format!("at {} {}, and the ledger says: {histories:#?}", scene.time, scene.service)
     })

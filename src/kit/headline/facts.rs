@@ -170,8 +170,8 @@ impl<'a> Facts<'a> {
         })
     }
 
-    fn of_faults(&self, name: &str, is_meant: impl Fn(&&FaultRecord) -> bool) -> Option<Fact> {
-        let faults = || self.scene.faults.iter().filter(&is_meant);
+    fn of_faults(&self, name: &str, is_meant: impl Fn(&FaultRecord) -> bool) -> Option<Fact> {
+        let faults = || self.scene.faults.iter().filter(|it| is_meant(it));
         Some(match name {
             "present" => faults().any(|fault| fault.present).into(),
             "blamed" => faults().any(|it| it.harms() && it.has(FaultStage::Failure)).into(),

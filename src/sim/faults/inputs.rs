@@ -55,6 +55,7 @@ impl Scene {
 
     /// See [`Ledger::faults_from`].
     pub fn faults_from(&self, test: impl Fn(&Input) -> bool) -> impl Iterator<Item = &FaultRecord> {
-        self.faults.iter().filter(move |fault| self.fault_input(fault.id).is_some_and(&test))
+        let faults = self.faults.iter().map(Rc::as_ref);
+        faults.filter(move |fault| self.fault_input(fault.id).is_some_and(&test))
     }
 }

@@ -200,6 +200,11 @@ impl Ledger {
         self.faults.iter().map(Rc::as_ref)
     }
 
+    /// Returns the records without copying their histories, because a walk takes a scene at every moment.
+    pub(crate) fn shared_faults(&self) -> Vec<Rc<FaultRecord>> {
+        self.faults.to_vec()
+    }
+
     /// Returns whether a fault that came after the present crash or pause of a node has a failure.
     pub fn has_failing_fault_since_stop(&self, node: NodeId) -> bool {
         let stop = self.faults_from(|it| it.stops(node)).find(|it| it.present).map(|it| it.id);

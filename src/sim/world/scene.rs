@@ -25,7 +25,7 @@ impl Core {
             messages: self.scene_messages(nodes),
             links: self.scene_links(),
             default_link: self.default_link,
-            faults: self.ledger.faults().cloned().collect(),
+            faults: self.ledger.shared_faults(),
             false_alarms: self.ledger.alarms().cloned().collect(),
             error: self.ledger.error().map(str::to_string),
             service: self.ledger.service().cloned().unwrap_or(service),

@@ -80,7 +80,7 @@ impl PlayedCase {
 
         Ok(match name {
             "violations" => scene.violations.iter().map(|it| it.invariant.into()).collect(),
-            "faults" => scene.faults.iter().map(describe_fault).collect(),
+            "faults" => scene.faults.iter().map(|it| describe_fault(it)).collect(),
             "headline" => vec![CheckedHeadline::of(self.lab, run, &scene).id.into()],
             "users" => {
                 let count = run.user_count();

@@ -153,7 +153,7 @@ impl Checker {
             run_until(&mut *run, faults.end);
             let scene = run.outline();
             let is_open = |fault: &FaultRecord| fault.present || fault.harms();
-            let has_recovered = !scene.faults.iter().any(is_open)
+            let has_recovered = !scene.faults.iter().any(|it| is_open(it))
                 && scene.damage.is_none()
                 && scene.violations.is_empty();
             if has_recovered { Some(CheckedHeadline::of(self.lab, &*run, &scene)) } else { None }

@@ -22,7 +22,10 @@ fn final_scene(text: &str) -> Scene {
 /// Returns a script's faults at the end of the run, and the nodes that were falsely suspected.
 fn faults_and_false_alarms(text: &str) -> (Vec<FaultRecord>, Vec<NodeId>) {
     let scene = final_scene(text);
-    (scene.faults, scene.false_alarms.into_iter().map(|alarm| alarm.of).collect())
+    (
+        scene.faults.into_iter().map(std::rc::Rc::unwrap_or_clone).collect(),
+        scene.false_alarms.into_iter().map(|alarm| alarm.of).collect(),
+    )
 }
 
 /// Heartbeats are lost, so n2 to n4 are occasionally suspected long after the crash of n1 was detected.

@@ -1,6 +1,8 @@
 //! Chooses the faults that an experiment varies: those since the system was last well when a fault was injected, and
 //! those that were still present then.
 
+use std::rc::Rc;
+
 use crate::explain::faults::Instant;
 use faultline_sim::faults::{FaultRecord, FaultStage};
 use faultline_sim::{Scene, Time};
@@ -38,7 +40,8 @@ impl Period {
             it.stage == FaultStage::Recovered && (self.start..at).contains(&(it.time, it.step))
         });
 
-        is_well(scene, at) && (has_recovery || scene.faults.iter().filter(is_own).all(has_settled))
+        let mut own = scene.faults.iter().map(Rc::as_ref).filter(is_own);
+        is_well(scene, at) && (has_recovery || own.all(has_settled))
     }
 }
 
@@ -51,7 +54,7 @@ fn is_well(scene: &Scene, at: Instant) -> bool {
     };
     let is_failing = scene.failures.iter().any(|(start, end)| *start < at.0 && at.0 <= *end)
         || scene.service.failed && scene.failures.last().is_some_and(|(start, _)| *start < at.0);
-    !is_failing && !scene.faults.iter().any(awaits_recovery)
+    !is_failing && !scene.faults.iter().map(Rc::as_ref).any(awaits_recovery)
 }
 
 fn stages_before(record: &FaultRecord, at: Instant) -> impl DoubleEndedIterator<Item = FaultStage> {

@@ -1,5 +1,7 @@
 //! The comparison table: metrics and verdicts of all runs, side by side.
 
+use std::rc::Rc;
+
 use crate::explain::headline::state_without_requests;
 use crate::explain::names::labels::{fault_label, keyword_in_words, labelled, metric_label};
 use crate::explain::names::words::{format_clock, format_span};
@@ -323,7 +325,7 @@ fn promise(lab: &Lab, invariant: &str) -> String {
     }
 }
 
-fn describe_last_fault(lab: &Lab, faults: &[FaultRecord]) -> String {
+fn describe_last_fault(lab: &Lab, faults: &[Rc<FaultRecord>]) -> String {
     let Some(fault) = faults.last() else { return tr!("no fault" => "none").to_string() };
     labelled(&fault_label(lab, &fault.what), translate(fault.stage().word()))
 }

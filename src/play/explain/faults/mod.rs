@@ -92,7 +92,7 @@ impl Fault {
                 .faults
                 .iter()
                 .filter(|it| scene.fault_input(it.id).is_none())
-                .map(Fault::of_setup),
+                .map(|it| Fault::of_setup(it)),
         );
 
         faults.shared_sort_by_key(Fault::start);

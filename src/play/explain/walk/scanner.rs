@@ -4,7 +4,6 @@
 
 use std::collections::BTreeSet;
 
-use faultline_sim::faults::FaultRecord;
 use faultline_sim::stage::Priority;
 use faultline_sim::{Input, Scene, StepIndex, Time};
 
@@ -286,7 +285,7 @@ impl Scanner {
 
         // A pause in a failure is no recovery, so the ledger must confirm it.
         let latest = failures.iter().next_back().and_then(|it| Some((it.start, it.end?)));
-        let is_confirmed = !scene.faults.iter().any(FaultRecord::has_open_failure);
+        let is_confirmed = !scene.faults.iter().any(|it| it.has_open_failure());
         self.recovering_since = latest.map(|(_, end)| end).filter(|_| !is_confirmed);
 
         if let Some((begin, end)) = latest.filter(|_| is_confirmed)
