@@ -173,7 +173,7 @@ fn notices_for(request: &LabRequest, session: &Session, is_mismatch: bool) -> Ve
 }
 
 fn initial_pace(request: &LabRequest, session: &Session) -> Pace {
-    let latency = typical_delay(session.scene().default_link.latency);
+    let latency = typical_delay(session.run().outline().default_link.latency);
     let rhythm = request.scenario.and_then(|_| session.rhythm());
     let tempo = session.tempo().unwrap_or(Span(latency.us() * 4));
     let tempo = rhythm.as_ref().map_or(tempo, |rhythm| tempo.min(rhythm.mean()));

@@ -41,8 +41,14 @@ pub trait Run {
     /// Returns the complete visible state.
     fn scene(&self) -> Scene;
 
-    /// Returns a cheaper scene for callers that do not draw it. Panels, beliefs, metrics and the stage may be missing.
+    /// Returns a cheaper scene for callers that do not draw it. Messages, panels, beliefs, metrics and the stage may be
+    /// missing, so its cost does not grow with a backlog.
     fn outline(&self) -> Scene {
+        self.scene()
+    }
+
+    /// Like [`outline`](Run::outline), but with the messages.
+    fn outline_with_messages(&self) -> Scene {
         self.scene()
     }
 

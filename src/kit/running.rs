@@ -222,6 +222,12 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.with_requests(self.world.outline(&self.violations, self.service()))
     }
 
+    fn outline_with_messages(&self) -> Scene {
+        let mut scene = self.outline();
+        scene.messages = self.world.scene_messages();
+        scene
+    }
+
     fn applies(&self, claim: &str) -> bool {
         self.spec.applies(claim, &self.world)
     }

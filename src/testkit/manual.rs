@@ -42,7 +42,7 @@ pub fn random_moves_break_nothing_and_can_be_replayed(suite: &Suite) {
 fn make_random_move(session: &mut Session, rng: &mut Rng) {
     session.begin_move();
     let input = if session.is_network_manual() {
-        random_input(&session.run().outline(), rng)
+        random_input(&session.run().outline_with_messages(), rng)
     } else {
         session.play_for(Span::from_ms(rng.below(1_500)), REPLAY_MAX);
         Input::Set(NETWORK.name.into(), 1)

@@ -173,7 +173,7 @@ impl Names for PatternChecker<'_> {
 
 /// Returns the messages that can still be delivered, oldest first.
 pub fn open_messages(run: &dyn Run) -> Vec<Envelope> {
-    let scene = run.outline();
+    let scene = run.outline_with_messages();
     let is_open = |flight: &&Flight| {
         if scene.is_network_manual() {
             scene.is_waiting(flight.message.id)

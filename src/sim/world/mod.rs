@@ -455,15 +455,21 @@ impl<P: Protocol> World<P> {
 
     /// Returns the visible state of the world, without the parts that only the lab's spec can supply.
     pub fn scene(&self, violations: &[Violation], service: Service) -> Scene {
-        let mut scene = self.outline(violations, service);
+        let mut scene =
+            Scene { messages: self.scene_messages(), ..self.outline(violations, service) };
         for shown in &mut scene.nodes {
             shown.panels = self.node(shown.id).map_or_else(Vec::new, P::panels);
         }
         scene
     }
 
-    /// Like [`scene`](World::scene), but without the nodes' panels, which are the most expensive part.
+    /// Like [`scene`](World::scene), but without the nodes' panels and the messages, which are the expensive parts.
     pub fn outline(&self, violations: &[Violation], service: Service) -> Scene {
-        self.core.scene_without_panels(&self.nodes, violations, service)
+        self.core.outline(&self.nodes, violations, service)
+    }
+
+    /// Returns the [messages](Scene::messages) of the scene.
+    pub fn scene_messages(&self) -> Vec<crate::view::Flight> {
+        self.core.scene_messages(&self.nodes)
     }
 }

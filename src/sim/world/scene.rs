@@ -10,8 +10,8 @@ use super::core::Core;
 use super::nodes::Nodes;
 
 impl Core {
-    /// Returns a scene with nodes, messages, links and faults, but without panels.
-    pub(crate) fn scene_without_panels(
+    /// Returns a scene with nodes, links and faults, but without panels and messages.
+    pub(crate) fn outline(
         &self,
         nodes: &dyn Nodes,
         violations: &[Violation],
@@ -22,7 +22,7 @@ impl Core {
             time: self.now,
             next_step: self.next_step,
             nodes: (0..self.slots.len()).filter_map(shown).collect(),
-            messages: self.scene_messages(nodes),
+            messages: Vec::new(),
             links: self.scene_links(),
             default_link: self.default_link,
             faults: self.ledger.shared_faults(),
@@ -58,7 +58,7 @@ impl Core {
     }
 
     /// Returns every message in flight, in the order in which they were sent.
-    fn scene_messages(&self, nodes: &dyn Nodes) -> Vec<Flight> {
+    pub(crate) fn scene_messages(&self, nodes: &dyn Nodes) -> Vec<Flight> {
         let mut flights: Vec<Flight> = self
             .flights
             .iter()

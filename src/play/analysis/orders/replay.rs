@@ -67,7 +67,7 @@ impl Recorder {
     }
 
     fn make(&mut self, next: &Move, keeps_copy: bool) -> Result<(), String> {
-        let scene = self.run.outline();
+        let scene = self.run.outline_with_messages();
         match next {
             Move::Reboot(node) => {
                 self.apply(Input::Crash(*node), None, tr!("{node} crashes."))?;

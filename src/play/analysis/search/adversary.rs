@@ -133,7 +133,7 @@ impl Adversary {
 
     /// Picks an action that is usually, but not always, valid in the current state.
     pub fn choose_action(&mut self, run: &dyn Run) -> Option<Input> {
-        let scene = run.outline();
+        let scene = run.outline_with_messages();
         let input = self.choose_action_in_scene(run, &scene)?;
         if self.spares_clients { without_client_faults(input, &scene) } else { Some(input) }
     }

@@ -166,7 +166,7 @@ impl<'a> Attacker<'a> {
     }
 
     async fn make_move(&mut self, monitored: &mut MonitoredRun<'_>) -> Result<(), StopReason> {
-        let scene = monitored.run.outline();
+        let scene = monitored.run.outline_with_messages();
         let before = monitored.trace.acts.len();
 
         for _ in 0..MOVE_TRIES_MAX {

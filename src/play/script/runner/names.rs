@@ -78,7 +78,7 @@ impl Names for RunNames<'_> {
     }
 
     fn link(&self) -> LinkSettings {
-        self.run.scene().default_link
+        self.run.outline().default_link
     }
 
     // Commands, faults and parameters were validated when the script was parsed.
