@@ -1,4 +1,8 @@
 //! The lab's story: the moves between its stops, and the choice between its bar and the dock.
+//!
+//! A press acts at once. The run then plays to the next stop in 1 to 2.5 s, and waits for *Next*. *Play* stays at each stop
+//! for a second, plus a quarter of a second for each word. In a frame with `stop` or `ui=full`, the story is the dock's
+//! first button.
 
 use faultline_kit::Setup;
 use faultline_play::Session;

@@ -1,4 +1,8 @@
 //! The class roster: a plain list of names, or a spreadsheet exported by a learning platform.
+//!
+//! A row of totals at the top or bottom is recognized because it lacks the name, or the id or email address, that most rows
+//! have. Without ids, only a label of one word among full names is. A student in such a row still gets their mark if they
+//! submit. The number in a submission's file name is compared with Moodle's *Identifier* or Canvas's *ID*.
 
 mod columns;
 mod mismatch;

@@ -4,6 +4,10 @@
 //! uses, and one module for each set of parts that share code. A lab needs hundreds of these modules, so each part's
 //! modules are concatenated into one file, each after its number and its size as little-endian `u32`s.
 //! `assets/chunks.js` loads these files. The splitter's own loader would add a list of all modules to every visit.
+//!
+//! A lab's file repeats the code that it shares with other labs, so that it loads in one request. The player stays in the
+//! main file, because it would split into dozens of modules that compress badly. There is no `wasm-opt` step, because it
+//! saves almost nothing after compression.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use bindings::Bindgen;

@@ -1,5 +1,6 @@
 //! Stills: prerendered HTML that the site shows until the program starts. `assets/stills.js` selects the still that
-//! matches the route.
+//! matches the route. The program replaces them, because hydration code would enlarge the download. A still needs only
+//! the smaller of two style sheets, and a local font.
 //!
 //! | file | content |
 //! |---|---|

@@ -1,5 +1,9 @@
 //! Derives questions from runs. A trap is the first step at which a seeded bug changes a run, and a look-alike is a
 //! similar step at which the bug's choice is right.
+//!
+//! A trap's choices must differ, and only the bug may lead to the harm. Two times in three, the second question is the most
+//! similar look-alike. The two never follow each other: in a round with one mistake, the page puts a question about
+//! another between them, which is neither graded nor printed.
 
 use std::rc::Rc;
 

@@ -10,6 +10,12 @@
 //! | `released` | moves what earlier releases stored |
 //! | `transfer` | writes a desk as text, and reads it on another computer |
 //!
+//! Beside a task's graded work, the store keeps its screen: the current card, and each answer or try that differs from that
+//! work. Every kind of task resumes from these two, so a card opens in the same way after *Previous* as after a reload.
+//!
+//! A new name gets the work that has none yet. If a corrected name has work already, a copy of the learner's joins it.
+//! An attempt that a changed task no longer accepts stays stored, and the next attempt counts.
+//!
 //! A tab changes work through the [`Entry`] with which it read that work. If the stored value has changed since, the
 //! first answers stand, and the other text is kept as a version. So are answers that cannot be merged or replayed.
 

@@ -5,7 +5,19 @@
 //! because it is the same as a node that takes no more steps.
 //!
 //! A lab describes its bounds and its invariant in a [`Model`]. [`System`] calls the handlers, and [`Search`] visits the
-//! states. `docs/architecture.md` explains why the reductions lose no failure.
+//! states with the fewest deliveries first, and merges equal ones. A state consists of each node's memory, disk and
+//! timers, and the messages sent to it. Three reductions skip states without losing a failure or making one longer,
+//! which tests check on small bounds:
+//!
+//! - A step that sends nothing and does not affect the property is postponed until that node's next step, because no
+//!   other node can observe it.
+//! - A state is skipped if it can be reached as cheaply with fewer crashes, which leaves at least the same
+//!   continuations.
+//! - Messages that the lab declares obsolete, such as replies for an earlier round, are forgotten.
+//!
+//! [Stateright](https://www.stateright.rs) does not fit, because the exhaustive checkers of version 0.31 always start
+//! threads, and the page needs a search that it can advance in slices and cancel. It also depends on an HTTP server,
+//! identifies states by 64-bit fingerprints, and minimizes all steps instead of deliveries.
 
 mod machines;
 mod search;

@@ -2,6 +2,10 @@
 //!
 //! An action plays far enough to show its effect, and then the run waits. It plays on to the verdict only if the goals
 //! are being reached, or if no action is left.
+//!
+//! An action plays for at most a quarter of the time until the script's next action or the time limit. If the `solution`
+//! would fail with such pauses, it plays no longer than the solution waits at that point. Without a solution, the run
+//! waits at each action until the goals are being reached.
 
 use std::rc::Rc;
 

@@ -1,4 +1,8 @@
 //! Proves an incident fair by playing it: it pages, doing nothing loses, a short plan wins, and guessing rarely does.
+//!
+//! The plan must win both at the alert and 10 s later. Its higher cost is par, and the budget is 1.2 to 1.5 times that.
+//! Guessers try the actions in order or quickest first, or restart everything, which may cure a stuck process. They may
+//! win if the cause ends by itself.
 
 use std::rc::Rc;
 

@@ -2,6 +2,8 @@
 //!
 //! The generator chooses a story, and draws instances of it until one passes the trials of the `fairness` module.
 //! The actions, the runbook and the possible answers depend only on the design, so they say nothing about the cause.
+//! The availability goal includes the jobs of queues that have a goal. At level 3, a design that would recover by itself
+//! gets an earlier change that makes a caller retry too eagerly.
 
 mod actions;
 mod cause;

@@ -2,7 +2,14 @@
 //!
 //! The headline is the true [claim](faultline_sim::Claim) of highest [`Priority`], among the lab's own and those in
 //! `general.rs`. Without a claim, it is the service sentence. Words and conditions are in
-//! [text files](faultline_kit::headline).
+//! [text files](faultline_kit::headline). In a lab without requests, the service sentence says what the nodes lack, and
+//! follows only general claims.
+//!
+//! During playback, a headline stays for 1.5 s unless it becomes false. After an action of the learner, it is a claim that
+//! the action has made true, or else the action's own sentence.
+//!
+//! The emphasis is red only if the sentence says nothing but that there is a failure. It is blue for a `calm` claim, and
+//! otherwise yellow, so a decision or a cure is never red.
 
 mod acted;
 mod actions;

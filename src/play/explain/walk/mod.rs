@@ -10,6 +10,12 @@
 //!    The votes of n2 and n5 are alike, so they form a *group* with one sentence.
 //! 4. `news` joins the sentences of each instant into one *moment*, and `outcome` adds the last: "n3 is the new leader".
 //!
+//! Causes are found for each node that a sentence names, through its step's parents, back to the last action or a repeated
+//! rule. A decision is not told twice in the same words, except for the first change of state that a node repeats. The
+//! headline tells the learner's own action at once, so the next *Step* tells only the new decisions of that instant. If
+//! users fail again within the ten seconds, the outcome shows that failure, and says whether it keeps happening. While
+//! users fail in a core lab, the outcome is one of the lab's claims.
+//!
 //! Moments depend only on the run, so both directions visit the same ones. A comment beside each rule that leaves
 //! something out names the sentence that it prevents, and the case in the lab's `tests/cases` that fails without it.
 
