@@ -3,6 +3,7 @@
 //! It is a separate program because it draws pictures of the labs, and so must wait for the library to compile.
 
 mod archive;
+mod function_order;
 #[cfg(test)]
 mod glyph_widths;
 mod landing_pages;

@@ -16,6 +16,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use crate::function_order::sort_functions;
+
 /// The file's name in `dist/`.
 pub const HTML_FILE_NAME: &str = "faultline.html";
 
@@ -116,7 +118,7 @@ fn inline_program(wasm: &Path) -> Result<String> {
         npm::dependency_dir("xz-decompress")?.join("dist/package/xz-decompress.min.js"),
     )?;
     let wasm = fs::read(out.join(format!("{BINARY_NAME}_bg.wasm")))?;
-    let wasm = compressed_element("program", &wasm)?;
+    let wasm = compressed_element("program", &sort_functions(&wasm)?)?;
     let files = compressed_element("files", &serde_json::to_vec(&embedded_files()?)?)?;
     let check = esbuild::bundle("assets/single_file.js")?;
 

@@ -21,6 +21,8 @@ use std::path::Path;
 use walrus::ModuleConfig;
 use wasm_split_cli_support::{Options, transform};
 
+use crate::function_order::sort_functions;
+
 /// The script from which the program imports one function for each part.
 const LOADER_SCRIPT: &str = "loader.js";
 
@@ -59,6 +61,9 @@ pub fn write_split_program(wasm: &Path, out: &Path) -> Result<Vec<String>> {
     // The parts call each other through the exported function table.
     bindgen.keep_lld_exports(true).remove_producers_section(true).remove_name_section(true);
     bindings::generate(&mut bindgen, &main, out)?;
+
+    let bound = out.join(format!("{BINARY_NAME}_bg.wasm"));
+    fs::write(&bound, sort_functions(&fs::read(&bound)?)?)?;
     Ok(names)
 }
 
@@ -106,5 +111,5 @@ fn strip_module(path: &Path) -> Result<Vec<u8>> {
         module.customs.delete(id);
     }
     walrus::passes::gc::run(&mut module);
-    Ok(module.emit_wasm())
+    sort_functions(&module.emit_wasm())
 }
