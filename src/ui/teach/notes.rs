@@ -24,7 +24,7 @@ pub fn render_page(lab: &'static Lab) -> Html {
                 ("#/teach".into(), "For teachers"),
             ]) }
             <p class="on-screen">
-                { "The buttons that these notes name appear when you open the lab. In the story, press Explore first." }
+                { "Unless the demonstration says otherwise, begin with Open the lab. The scenarios are listed below." }
             </p>
             <ul class="plain">
                 <>{ for lessons_of(lab.id).map(|it| html! { <li>{ "Lesson: " }{ render_lesson_links(it) }</li> }) }</>
