@@ -91,7 +91,11 @@ impl Player {
             Effect::RunEdited => self.clear_causal_chains(),
             Effect::RunOpened => self.url_state.initial_hash = None,
             Effect::SessionReplaced => {
-                self.views = RunView::of_each(&self.controller);
+                // The stage is measured only after a render, which would show the new run at a default size.
+                let earlier = replace(&mut self.views, RunView::of_each(&self.controller));
+                for (view, earlier) in self.views.iter_mut().zip(earlier) {
+                    view.stage_size = earlier.stage_size;
+                }
                 self.panels.rules_form = Panels::new(self.session(0)).rules_form;
             }
             Effect::ComparisonOpened => self.suspend_lab(),
