@@ -32,14 +32,20 @@ fn bench_walks(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("walk");
     group.sample_size(10);
 
-    for seconds in [24, 240] {
-        let lines = "lab raft seed=1\nevery agreed: crash leader\nevery down: restart down";
-        let script = format!("{lines}\n{seconds}s stop").parse().expect("the script is valid");
-        let session = Session::play_script(&script).expect("the script starts");
-        let end = Time::ZERO + Span::from_secs(seconds);
+    let runs = [
+        ("faults", "lab raft seed=1\nevery agreed: crash leader\nevery down: restart down"),
+        ("backlog", "lab shed seed=1\n4s slow s1 30ms"),
+    ];
+    for (name, lines) in runs {
+        for seconds in [24, 240] {
+            let script = format!("{lines}\n{seconds}s stop").parse().expect("the script is valid");
+            let session = Session::play_script(&script).expect("the script starts");
+            let end = Time::ZERO + Span::from_secs(seconds);
 
-        group.throughput(Throughput::Elements(seconds));
-        group.bench_function(format!("{seconds}s"), |it| it.iter(|| walk(&session, end)));
+            group.throughput(Throughput::Elements(seconds));
+            let id = format!("{name}/{seconds}s");
+            group.bench_function(id, |it| it.iter(|| walk(&session, end)));
+        }
     }
     group.finish();
 }

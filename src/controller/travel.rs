@@ -20,7 +20,7 @@ const STORY_DURATION_MAX: Span = Span::from_ms(2_500);
 const TICKS_AHEAD: Span = Span::from_ms(500);
 
 /// The steps that a *Step* looks ahead in one frame.
-const STEPS_PER_SLICE: u64 = 8_000;
+const STEPS_PER_SLICE: u64 = 5_000;
 
 /// The direction of a move through time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
