@@ -224,3 +224,33 @@ fn a_selected_link_shows_its_cut() {
         1
     );
 }
+
+#[test]
+fn a_crowded_dock_contains_the_text_of_every_button() {
+    const OVERFLOWING: &str = "[...document.querySelectorAll('.dock > .button')].filter(button => {
+        const [text, own, dock] = [button.lastElementChild ?? button, button, button.parentElement]
+            .map(it => it.getBoundingClientRect());
+        return text.height > own.height || own.left < dock.left || own.right > dock.right;
+    }).map(it => it.textContent)";
+
+    let explore = |lab: &str, width| {
+        let page = Page::open(&format!("#/lab/{lab}"));
+        page.set_viewport_size(width, 800);
+        page.click("Explore");
+        page
+    };
+
+    let raft = explore("raft", 1280);
+    raft.click("Split the network");
+    raft.click("Leader in a minority");
+    raft.click("Apply partition");
+    raft.wait_for_control("Heal the network");
+    let system = explore("system", 1440);
+    system.click("Look inside");
+    system.wait_for_control("Next event");
+
+    for page in [raft, system] {
+        page.wait_for_next_frame();
+        assert_eq!(page.eval(OVERFLOWING), serde_json::json!([]));
+    }
+}
