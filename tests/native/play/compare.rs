@@ -70,6 +70,19 @@ fn forked_runs_first_differ_at_the_forking_action() {
 }
 
 #[test]
+fn the_first_difference_does_not_depend_on_the_size_of_the_slices() {
+    let request = Request::of_runs(&mut forked_session(2)).expect("there are two runs");
+    let [whole, sliced @ ..] = [u64::MAX, 3, 50].map(|steps| {
+        let mut comparison = Runs::new(request.kind, &request.parts).expect("it starts");
+        while !comparison.prepare(steps) {}
+        comparison.sides()[1].differs().cloned().expect("they differ")
+    });
+
+    assert!(whole.step > 50, "{whole:?}");
+    assert_eq!(sliced, [whole.clone(), whole]);
+}
+
+#[test]
 fn four_run_comparison_keeps_run_names_and_uses_the_first_as_baseline() {
     let request = Request::of_runs(&mut forked_session(4)).unwrap();
     let comparison = prepared_comparison(&request);
