@@ -1,4 +1,6 @@
 //! Invariants, goals and metrics.
+//!
+//! A customer whose transfer was aborted during a cut fails until the cut ends.
 
 pub mod customers;
 pub mod explore;

@@ -1,4 +1,6 @@
 //! Invariants, goals and verdicts.
+//!
+//! In the request log, a stale read is degraded, unless linearizability is promised.
 
 mod changes;
 pub mod fork;

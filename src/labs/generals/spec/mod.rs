@@ -1,4 +1,6 @@
 //! The external observer of a run: checks that the loyal generals agree, and runs the search for lies.
+//!
+//! The request log counts each general once per battle.
 
 pub mod faults;
 pub mod guarantee;

@@ -1,4 +1,6 @@
 //! The external observer of a run. Unlike the replicas, the observer knows which replicas lie.
+//!
+//! Every answer is wrong once honest replicas have different histories.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -1,4 +1,6 @@
 //! Invariants, goals and metrics. The invariants check the gate's decisions and that a rollback reaches every user.
+//!
+//! The request log counts only the failures that a bad version adds.
 
 pub mod group_logs;
 

@@ -1,4 +1,7 @@
 //! The observer of a run, which checks that each confirmed order gets exactly one parcel.
+//!
+//! A request lasts from the confirmation to the parcel. A dead letter is refused, and a lost order or an extra parcel
+//! is wrong.
 
 pub mod orders;
 pub mod state;

@@ -1,4 +1,6 @@
 //! The observer of a run, which checks the router's placement and finds out who is harmed.
+//!
+//! A customer waits after 250 ms, or as soon as none of its servers runs.
 
 pub mod requests;
 

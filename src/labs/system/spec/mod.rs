@@ -1,4 +1,6 @@
 //! The specification. The invariants check the simulator, and only the goals judge the design.
+//!
+//! A failure is a missed goal. A dropped job is damage, and a job that waits over 2 s is an error.
 
 pub mod audit;
 pub mod goals;
