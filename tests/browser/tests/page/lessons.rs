@@ -177,6 +177,12 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     assert_eq!(page.eval(votes), "before 1after 0,before 2after 0,before 0after 17");
     assert_eq!(page.eval("document.querySelectorAll('.vote.reached').length"), 1);
 
+    page.press_key("b");
+    let has_tick = "document.querySelector('.vote .icon').getClientRects().length > 0";
+    page.wait_until("that no indent gives the answer away", &format!("!({has_tick})"));
+    page.press_key("b");
+    page.wait_until("the tick", has_tick);
+
     page.press_key("PageDown");
     page.wait_for_text("Your own cut");
     page.press_key("PageUp");
