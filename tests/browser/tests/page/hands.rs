@@ -137,3 +137,19 @@ fn a_finger_draws_only_in_the_partition_editor() {
         assert!(!page.has_control("Apply partition"), "{lab}");
     }
 }
+
+#[test]
+fn a_long_headline_leaves_the_verbs_above_a_phones_timeline() {
+    let page = Page::blank();
+    page.set_viewport_size(390, 664);
+    page.goto("#/lab/raft?seed=1&f=1s_partition_n3_n4_c2_|_n1_n2_n5_c1&at=620");
+    page.send_touch_event("touchStart", &[centre(&page, "n2")]);
+    page.send_touch_event("touchEnd", &[]);
+    page.wait_for_control("Deselect");
+
+    let covered = page.eval(
+        "document.querySelector('.verb-list').getBoundingClientRect().bottom
+           - document.querySelector('.timeline').getBoundingClientRect().top",
+    );
+    assert!(covered.as_f64().is_some_and(|pixels| pixels < 2.0), "{covered}");
+}
