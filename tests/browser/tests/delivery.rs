@@ -97,6 +97,22 @@ fn assert_raft_replaces_its_leader(server: &ServerProcess) {
     assert!(next_leader.is_some_and(|next| next != killed));
 }
 
+fn assert_a_stroke_splits_raft(server: &ServerProcess) {
+    let page = Page::blank();
+    page.set_viewport_size(1440, 900);
+    page.goto_url(&format!("{}#/lab/raft?seed=1", server.url));
+    page.wait_for_control("Play");
+    page.wait_for_next_frame();
+
+    let [(x, top), (_, bottom)] = ["n1", "n4"]
+        .map(|node| page.centre_of(&format!("document.querySelector('[data-node={node}]')")));
+    page.send_mouse_event("mousePressed", (x - 110.0, top - 20.0));
+    page.send_mouse_event("mouseMoved", (x - 50.0, top + 180.0));
+    page.send_mouse_event("mouseMoved", (x, bottom + 40.0));
+    page.send_mouse_event("mouseReleased", (x, bottom + 40.0));
+    page.wait_for_action("partition n1 n2 n3 | n4 n5 c1 c2");
+}
+
 /// Installs the program into an empty folder, deletes `sources`, and plays Raft in the program's page.
 fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
     let root = create_empty_folder(name);
@@ -104,9 +120,10 @@ fn assert_installs(name: &str, arguments: &[&str], sources: &Path) {
     // With a used target directory, Cargo would install an earlier program without looking at a git source.
     run_command(install.args(arguments).arg("--target-dir").arg(root.join("target")));
     fs::remove_dir_all(sources).unwrap();
-    assert_raft_replaces_its_leader(&ServerProcess::start(
-        Command::new(root.join("bin/faultline")).arg("serve"),
-    ));
+
+    let server = ServerProcess::start(Command::new(root.join("bin/faultline")).arg("serve"));
+    assert_raft_replaces_its_leader(&server);
+    assert_a_stroke_splits_raft(&server);
 }
 
 #[test]
