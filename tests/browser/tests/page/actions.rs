@@ -245,10 +245,9 @@ fn deselect_button_or_background_click_clears_the_selection() {
     // A setting of its own keeps the story's button out of the dock.
     page.goto("#/lab/raft?seed=1&reads_percent=10");
     page.touch_tap("n2…");
-    assert!(!page.has_control("Split the network"), "only the node's actions are offered");
+    assert!(!page.has_control("What if…"), "only the node's actions are offered");
     page.touch_tap("Deselect");
-    page.touch_tap("Split the network");
-    page.wait_for_control("Apply partition");
+    page.wait_for_control("What if…");
 
     page.set_viewport_size(1280, 800);
     page.goto("#/");

@@ -40,10 +40,13 @@ fn play_solution(page: &Page) {
     }
 
     activate_by_keyboard(page, "Show me how");
-    activate_by_keyboard(page, "Speed: …");
-    page.tab_to("1 s on screen is");
-    page.press_key("End");
-    page.press_key("Escape");
+    // A manual network plays move by move, and has no speed.
+    if page.eval("!document.querySelector('.move-track')") == true {
+        activate_by_keyboard(page, "Speed: …");
+        page.tab_to("1 s on screen is");
+        page.press_key("End");
+        page.press_key("Escape");
+    }
 
     activate_by_keyboard(page, "Play");
     page.wait_until("the goals", "document.querySelector('.lesson-ways .main, .ending')");

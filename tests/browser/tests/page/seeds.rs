@@ -109,7 +109,7 @@ fn one_click_plots_the_jitter_experiment() {
     };
 
     let calls = most("Jitter: calls by number of clients", |cell| cell.parse().unwrap());
-    page.wait_for_text("Calls: medians over");
+    page.wait_for_text("Calls to the database: medians over");
     let [full, no_backoff, no_jitter, equal, decorrelated] = calls[..] else { panic!("{calls:?}") };
 
     assert!(no_backoff > no_jitter && no_jitter > 1.5 * equal && equal > full, "{calls:?}");
