@@ -30,11 +30,14 @@ fn summary(player: &Player) -> Vec<(Time, String, String)> {
     (0..controller.runs().sides().len()).map(of_side).collect()
 }
 
-/// Returns each run's scene, and a comparison's table.
+/// Returns each run's scene, and a comparison's table. A link into a story hides the parts that its stop has not introduced,
+/// even if its sender was exploring.
 fn numbers(player: &Player) -> (Vec<Scene>, Vec<Figure>) {
     let controller = &player.controller;
     let sides = 0..controller.runs().sides().len();
-    let scenes = sides.map(|side| Scene::clone(&controller.display(side).scene)).collect();
+    let mut scenes: Vec<Scene> =
+        sides.map(|side| Scene::clone(&controller.display(side).scene)).collect();
+    scenes.iter_mut().for_each(|scene| scene.hidden_parts.clear());
     (scenes, controller.comparison().map(|it| it.metrics.clone()).unwrap_or_default())
 }
 
@@ -106,8 +109,10 @@ fn find_difference(route: &str, seed: u64) -> Option<String> {
             let is_same =
                 summary(&opened) == summary(&player) && numbers(&opened) == numbers(&player);
             if !is_same || opened.is_playing() || opened.controller.toast().is_some() {
+                let [ours, theirs] = [&player, &opened].map(|it| format!("{:#?}", numbers(it)));
+                let line = theirs.lines().zip(ours.lines()).find(|(one, other)| one != other);
                 return Some(format!(
-                    "{route}, seed {seed}, after {log:?}:\n{link}\nopens {:?} {:?}\n  not {:?}",
+                    "{route}, seed {seed}, after {log:?}:\n{link}\nopens {:?} {:?}\n  not {:?}\n{line:?}",
                     summary(&opened),
                     opened.controller.toast(),
                     summary(&player)
