@@ -97,8 +97,13 @@ impl LessonPlayer {
             let moves = TaskWork::of(session, &self.card.script.setup, was_shown);
 
             // Only moves record how far the run was played.
-            is_moved |= moves.is_none()
-                && matches!(&self.phase, Phase::Attempting(it) if it.has_advanced(session));
+            if let Phase::Attempting(attempt)
+            | Phase::TestingSeeds(attempt, _)
+            | Phase::GoalsReached(attempt) = &self.phase
+            {
+                is_moved |= moves.is_none() && attempt.has_advanced(session);
+            }
+
             self.shown.remove(&self.card_index);
             if moves.is_some() || was_shown || was_reached {
                 let moves = TaskWork { was_reached, was_shown, ..moves.unwrap_or_default() };
