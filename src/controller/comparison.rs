@@ -374,7 +374,8 @@ impl Controller {
         for (side, at) in playheads.iter().enumerate().take(self.displays.len()) {
             let session = self.runs.session(side);
             let instant = session.marks().between(now, now);
-            if instant.contains(&at.step) {
+            // Before the first step, a run has no nodes to show.
+            if at.step > 0 && instant.contains(&at.step) {
                 session.seek_exactly((at.step, now));
             }
             self.refresh(false);
