@@ -342,7 +342,8 @@ impl Clone for Core {
             digest: self.digest.clone(),
             origin: NO_ORIGIN,
             obstructions: Vec::new(),
-            last_step: LastStep::default(),
+            // An error is checked again for a while after the last step.
+            last_step: LastStep { time: self.last_step.time, ..LastStep::default() },
             record: None,
             is_outline: false,
             cached_views: Vec::new(),

@@ -303,3 +303,14 @@ fn the_down_selector_restarts_the_crashed_node() {
         }
     }
 }
+
+#[test]
+fn a_snapshot_keeps_checking_an_error_between_two_steps() {
+    let script = "lab phi seed=2\n1s crash n2\n+0ms stop".parse().unwrap();
+    let run = faultline_play::run_script(&script, Default::default()).unwrap().run;
+
+    for mut run in [run.snapshot(), run] {
+        run.wait_until(Time(1_031_000));
+        assert_eq!(run.failures(), [(Time(1_000_000), Time(1_030_000))]);
+    }
+}
