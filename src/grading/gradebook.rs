@@ -39,7 +39,7 @@ pub struct GradebookOptions {
     pub column: Option<String>,
     /// The grade for perfect work, as the teacher typed it: `100` or `12,5`. It replaces the sheet's own maximum.
     pub out_of: Option<String>,
-    /// When each row's submission was made, from [`Grading::times`](faultline_course::lesson::submission::Grading::times).
+    /// When each row's submission was made, from [`Grading::times`](crate::Grading::times).
     pub times: Vec<Option<i64>>,
 }
 

@@ -109,7 +109,7 @@ const SUBMISSION_COLUMNS: [&str; 19] = [
     "group",
 ];
 
-/// Returns the table of submissions as CSV, with a last column for the [time](faultline_course::lesson::submission::Grading::times) of each row.
+/// Returns the table of submissions as CSV, with a last column for the [time](crate::Grading::times) of each row.
 pub fn csv(rows: &[Row], times: &[Option<i64>]) -> String {
     let mut table = submission_table(rows);
     table[0].push("time".into());

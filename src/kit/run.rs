@@ -86,7 +86,7 @@ pub trait Run {
         ""
     }
 
-    /// See [`Spec::tempo`](faultline_sim::Spec::tempo).
+    /// Returns the `tempo` of [`Spec::CONTENT`](faultline_sim::Spec::CONTENT).
     fn tempo(&self) -> Option<faultline_sim::Span> {
         None
     }
@@ -127,7 +127,7 @@ pub trait Run {
     /// Returns the first violation of each invariant that has been violated.
     fn violations(&self) -> &[Violation];
 
-    /// Returns the faults so far, oldest first. At most [`RECORDS_MAX`](faultline_sim::faults::RECORDS_MAX) are kept.
+    /// Returns the faults so far, oldest first. At most 256 are kept.
     fn faults(&self) -> Vec<FaultRecord>;
 
     /// Returns the digest of everything that has happened.

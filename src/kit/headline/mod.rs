@@ -1,6 +1,6 @@
 //! The words of headlines, and the conditions under which they are true.
 //!
-//! A lab's code reports a [`Claim`]: an id with arguments. The lab's `headlines.txt` has an [`Entry`] for that id.
+//! A lab's code reports a [`Claim`](faultline_sim::Claim): an id with arguments. The lab's `headlines.txt` has an [`Entry`] for that id.
 //! `docs/stage.md` describes the format.
 
 mod condition;
