@@ -1,7 +1,7 @@
 //! A partition into two sides: a jagged line between neighbours that it separates, and the name of each side.
 
 use faultline_kit::scene::partition_groups;
-use faultline_picture::{Key, Paint, Point, Sheet, bold, stroke, xy, zigzag};
+use faultline_picture::{Key, Paint, Point, Rect, Sheet, bold, fill, stroke, xy, zigzag};
 use faultline_sim::{NodeId, tr};
 
 use super::Areas;
@@ -35,7 +35,15 @@ pub fn draw(sheet: &mut Sheet, board: &Board, areas: &Areas) {
         let mut name = |node, at: Point, is_short: bool| {
             let side = side_of(node).unwrap_or_default();
             let text = if is_short { side.to_string() } else { tr!("Side {side}") };
-            sheet.text(at, &text, bold(if is_short { 13.0 } else { 18.0 }, Paint::BadInk).right());
+            let size = if is_short { 13.0 } else { 18.0 };
+            let style = bold(size, Paint::BadInk).right();
+
+            // On the board, a name may lie across the edge of a round.
+            let left = at.x - sheet.text_width(&text, style) - 3.0;
+            let plate =
+                Rect { left, top: at.y - size, right: at.x + 3.0, bottom: at.y + 0.3 * size };
+            sheet.rect(plate, 4.0, fill(Paint::Ground));
+            sheet.text(at, &text, style);
         };
 
         let is_small = areas.columns < super::COLUMNS_MAX;

@@ -78,7 +78,7 @@ impl Cluster {
                 sheet,
                 server,
                 place(area, hash, 0.61),
-                place(area, hash, sheet.pick(0.44, 0.41, 0.39)),
+                place(area, hash, sheet.pick(0.38, 0.33, 0.3)),
             );
         }
         if sheet.is_wide() {
