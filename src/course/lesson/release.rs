@@ -14,15 +14,17 @@ impl Release {
     pub(crate) const V0_2: Release = Release([0, 2, 0]);
     pub(crate) const V0_4: Release = Release([0, 4, 0]);
     pub(crate) const V0_7: Release = Release([0, 7, 0]);
+    pub(crate) const V0_8: Release = Release([0, 8, 0]);
 
     /// The releases before this one.
-    const EARLIER: [Release; 6] = [
+    const EARLIER: [Release; 7] = [
         Release::V0_1,
         Release::V0_2,
         Release([0, 3, 0]),
         Release::V0_4,
         Release([0, 5, 0]),
         Release([0, 6, 0]),
+        Release::V0_7,
     ];
 
     /// Returns the version of this build.
