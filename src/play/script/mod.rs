@@ -172,6 +172,8 @@ pub enum Condition {
     Comparison(Option<NodeId>, String),
     /// The negation of any condition except `Sent`.
     Not(Box<Condition>),
+    /// Several conditions that hold at the same time. None of them is `Sent` or `All`.
+    All(Vec<Condition>),
     /// A condition on the stages of the faults, such as `failure`, or on the outcomes of the clients' requests.
     Verdict(VerdictCondition),
 }
@@ -360,6 +362,10 @@ impl fmt::Display for Condition {
             Condition::Comparison(None, words) => f.write_str(words),
             Condition::Verdict(verdict) => write!(f, "{verdict}"),
             Condition::Not(condition) => write!(f, "not {condition}"),
+            Condition::All(parts) => {
+                let parts: Vec<String> = parts.iter().map(Condition::to_string).collect();
+                f.write_str(&parts.join(" and "))
+            }
         }
     }
 }

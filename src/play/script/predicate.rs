@@ -18,6 +18,8 @@ pub struct Predicate {
     test: Condition,
     /// The parsed form of a comparison, once it has been used.
     comparison: OnceCell<Comparison>,
+    /// The conditions that `and` joins.
+    parts: Vec<Predicate>,
 }
 
 impl Predicate {
@@ -27,7 +29,11 @@ impl Predicate {
             Condition::Not(inner) => (true, &**inner),
             other => (false, other),
         };
-        Predicate { lab, is_negated, test: test.clone(), comparison: OnceCell::new() }
+        let parts = match test {
+            Condition::All(parts) => parts.iter().map(|it| Predicate::new(it, lab)).collect(),
+            _ => Vec::new(),
+        };
+        Predicate { lab, is_negated, test: test.clone(), comparison: OnceCell::new(), parts }
     }
 
     /// Fails if the condition names something that the run does not have. Its nodes must have started.
@@ -44,7 +50,7 @@ impl Predicate {
                 ))
             }
             Condition::Comparison(..) => self.comparison(run).map(drop),
-            _ => Ok(()),
+            _ => self.parts.iter().try_for_each(|it| it.check(run)),
         }
     }
 
@@ -68,6 +74,11 @@ impl Predicate {
                 .find(role)
                 .map_or(format!("there is no `{role}`"), |it| format!("`{role}` is {it}")),
             Condition::Verdict(verdict) => verdict.describe_actual(run),
+            Condition::All(parts)
+                if let Some(index) = self.parts.iter().position(|it| !it.holds(run)) =>
+            {
+                format!("`{}` does not hold", parts[index])
+            }
             _ if let Some(it) = self.comparison.get() => it.describe_actual(run),
             Condition::Invariant(name)
                 if let Some(it) = run.violations().iter().find(|it| it.invariant == *name) =>
@@ -108,6 +119,7 @@ impl Predicate {
             Condition::Verdict(verdict) => verdict.holds(run),
             Condition::Comparison(..) => self.comparison(run).is_ok_and(|it| it.holds(run)),
             Condition::Not(_) => Predicate::new(&self.test, self.lab).holds(run),
+            Condition::All(_) => self.parts.iter().all(|it| it.holds(run)),
         })
     }
 }

@@ -265,6 +265,10 @@ fn selectors_are_accepted_in_place_of_node_ids() {
     }
 
     let refusal = |text: String| check(&text, ALL).remove(0).message;
+    let joined =
+        task.replace("goal not agreed:", "goal down and not leader and not leader term 9:");
+    assert_eq!(check(&format!("{head}{joined}"), ALL), []);
+
     let other_node = task.replace("solution crash leader", "solution crash follower");
     assert!(refusal(format!("{head}{other_node}")).contains("does not allow that"));
     assert!(refusal(format!("{head}{task}seeds 2\n")).contains("another node may be"));

@@ -131,3 +131,21 @@ fn an_expectation_whose_time_has_passed_fails() {
     assert_eq!(problem_kinds(&format!("{text}1100ms expect open\n+0s stop")), [ProblemKind::Late]);
     assert_eq!(problem_kinds(&format!("{text}+0s expect open\n+0s stop")), []);
 }
+
+#[test]
+fn and_holds_only_while_each_of_its_parts_does() {
+    let problems = |condition: &str| {
+        let script: faultline_play::Script =
+            format!("lab raft seed=1\n1s expect {condition}\n").parse().unwrap();
+        assert!(script.to_string().contains(condition));
+        faultline_play::run_script(&script, faultline_play::Limits::default()).unwrap().problems
+    };
+
+    assert_eq!(problems("agreed and not no-leader and n4 term 1").len(), 0);
+    assert!(problems("agreed and leader n1")[0].message.contains("`leader n1` does not hold"));
+    assert_eq!(problems("not agreed and leader n1").len(), 1);
+    for invalid in ["agreed and", "and agreed", "agreed and sent vote * *"] {
+        let text = format!("lab raft\n1s expect {invalid}");
+        assert!(text.parse::<faultline_play::Script>().is_err(), "{invalid}");
+    }
+}

@@ -59,6 +59,30 @@ pub(super) fn parse_condition(
     column: usize,
     lab: &'static Lab,
 ) -> ParseResult<Condition> {
+    let parts: Vec<&[Word]> = words.split(|word| word.text == "and").collect();
+    if parts.len() == 1 {
+        return parse_simple_condition(words, column, lab);
+    }
+
+    let parse_part = |part: &[Word]| match part.first() {
+        Some(first) if first.text == "sent" => {
+            error_at_column(first.column, "`sent` has no duration, so `and` cannot join it")
+        }
+        _ => parse_simple_condition(part, end_column(words), lab),
+    };
+    let all: ParseResult<Vec<Condition>> = parts.into_iter().map(parse_part).collect();
+
+    // The word may also be part of a field's value or of a message's content.
+    all.map(Condition::All)
+        .or_else(|error| parse_simple_condition(words, column, lab).map_err(|_| error))
+}
+
+/// Parses a condition without looking for `and`.
+fn parse_simple_condition(
+    words: &[Word<'_>],
+    column: usize,
+    lab: &'static Lab,
+) -> ParseResult<Condition> {
     let Some(&first) = words.first() else {
         return error_at_column(column, format!("expected a condition: {}", list_conditions(lab)));
     };
@@ -68,7 +92,7 @@ pub(super) fn parse_condition(
             Some(next) if ["not", "sent"].contains(&next.text) => {
                 error_at_column(next.column, "expected a goal or a selector after `not`")
             }
-            _ => parse_condition(&words[1..], end_column(&words[..1]), lab)
+            _ => parse_simple_condition(&words[1..], end_column(&words[..1]), lab)
                 .map(|inner| Condition::Not(Box::new(inner))),
         },
         "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(Condition::Sent),

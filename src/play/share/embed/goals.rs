@@ -51,6 +51,10 @@ fn describe_condition(lab: &Lab, condition: &Condition) -> String {
         Condition::Not(other) => {
             tr!("This is false: {condition}", condition = describe_condition(lab, other))
         }
+        Condition::All(parts) => {
+            let parts: Vec<String> = parts.iter().map(|it| describe_condition(lab, it)).collect();
+            faultline_sim::language::join_sentences(&parts)
+        }
     }
 }
 

@@ -77,17 +77,23 @@ fn node_word_indexes(verb: &str, words: &[Word<'_>]) -> Vec<usize> {
             })
             .collect(),
         "if" | "goal" => {
-            let start = if text(1) == "not" { 2 } else { 1 };
-            let next = text(start + 1).trim_end_matches(':');
-            // `leader`, `leader n3` and `leader for 1s` are conditions on the role itself.
-            let is_field = !text(start).ends_with(':')
-                && !matches!(next, "" | "for" | "from")
-                && next.parse::<faultline_sim::NodeId>().is_err();
-            let node_index = match text(start) {
-                "fired" => Some(start + 2),
-                _ => is_field.then_some(start),
+            let node_index = |first: usize| {
+                let start = first + usize::from(text(first) == "not");
+                let next = text(start + 1).trim_end_matches(':');
+                // `leader`, `leader n3` and `leader for 1s` are conditions on the role itself.
+                let is_field = !text(start).ends_with(':')
+                    && !matches!(next, "" | "for" | "from" | "and")
+                    && next.parse::<faultline_sim::NodeId>().is_err();
+                match text(start) {
+                    "fired" => Some(start + 2),
+                    _ => is_field.then_some(start),
+                }
             };
-            node_index.filter(|index| *index < words.len()).into_iter().collect()
+
+            let condition =
+                (1..words.len()).take_while(|it| *it == 1 || !text(it - 1).ends_with(':'));
+            let firsts = condition.filter(|it| *it == 1 || text(it - 1) == "and");
+            firsts.filter_map(node_index).filter(|index| *index < words.len()).collect()
         }
         _ => Vec::new(),
     }
