@@ -24,7 +24,8 @@ use serde_json::Value;
 
 use super::{expected_digest, run_digest};
 
-const RELEASES: [&str; 5] = ["f98ab79d", "2a7ccc9b", "5994bf03", "5b1c6d75", "f50af13d7"];
+const RELEASES: [&str; 6] =
+    ["f98ab79d", "2a7ccc9b", "5994bf03", "5b1c6d75", "f50af13d7", "df819db2c"];
 
 /// The submissions whose programs take seconds to replay. Only the full suite grades them.
 const SLOW_SUBMISSIONS: [&str; 13] = [
@@ -103,7 +104,7 @@ fn released_links_replay_identically() {
 #[test]
 fn released_homework_links_open_their_task() {
     let links = read_links("homework.tsv");
-    assert_eq!(links.len(), 8 + 4 + 3 + 3 + 3);
+    assert_eq!(links.len(), 8 + 4 + 3 + 3 + 3 + 3);
     for (path, query, sum) in links {
         let (name, value) = pairs(&query).remove(0);
         let (id, text) = match (path.strip_prefix("/learn/"), name.as_str()) {
@@ -120,7 +121,7 @@ fn released_homework_links_open_their_task() {
 #[test]
 fn released_shift_links_replay_identically() {
     let links = read_links("shifts.tsv");
-    assert_eq!(links.len(), 8 + 3 + 1 + 1 + 1);
+    assert_eq!(links.len(), 8 + 3 + 1 + 1 + 1 + 1);
     for (path, query, released) in links {
         let link = ShiftLink::read(&pairs(&query)).unwrap().unwrap();
         let text = lesson::text_of(path.strip_prefix("/learn/").unwrap()).unwrap();
@@ -134,7 +135,7 @@ fn released_shift_links_replay_identically() {
 #[test]
 fn released_scripts_and_designs_replay_identically() {
     let files = RELEASES.map(|release| read_folders(release, &["scripts", "designs"])).concat();
-    assert_eq!(files.len(), 37 + 41 + 37 + 37 + 37);
+    assert_eq!(files.len(), 37 + 41 + 37 + 37 + 37 + 37);
     for (name, text) in files {
         let script: Script = text.parse().unwrap_or_else(|error| panic!("{name}: {error}"));
         assert_eq!(script.to_string(), text);
@@ -181,7 +182,7 @@ fn released_json_export_replays_identically_and_keeps_its_fields() {
 /// Returns the id and the text of a row of `tasks.tsv`, which lists the released tasks whose text is still in `content`.
 fn task_with_checksum(row: &str) -> (String, String) {
     let [_, id, sum] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
-    let released = LessonRef { id: id.into(), sum: sum.into(), seed: None };
+    let released = LessonRef { id: id.into(), sum: sum.into(), ..LessonRef::default() };
     let current = lesson::text_of(id).filter(|text| LessonRef::new(Some(id), text) == released);
     let text = current.or_else(|| released.earlier_text());
     let text = text.unwrap_or_else(|| {
@@ -194,7 +195,7 @@ fn task_with_checksum(row: &str) -> (String, String) {
 fn released_tasks_start_and_remain_known_to_the_grader() {
     let mut files = RELEASES.map(|release| read_folders(release, &["lessons", "outages"])).concat();
     files.extend(include_str!("../../released/tasks.tsv").lines().skip(1).map(task_with_checksum));
-    assert_eq!(files.len(), 101 + 27 + 12 + 34 + 6);
+    assert_eq!(files.len(), 101 + 27 + 12 + 34 + 6 + 12);
     for (id, text) in files {
         let [released, today] = [text.as_str(), lesson::text_of(&id).unwrap()]
             .map(|text| LessonRef::new(Some(&id), text));
@@ -250,8 +251,7 @@ fn released_submissions_get_the_same_marks() {
 
 #[test]
 fn the_grader_knows_the_checksum_of_every_released_task() {
-    let tables =
-        ["2a7ccc9b", "5994bf03", "5b1c6d75", "f50af13d7"].map(|it| read_file(it, "tasks.tsv"));
+    let tables = Vec::from_iter(RELEASES[1..].iter().map(|it| read_file(it, "tasks.tsv")));
     for row in tables.iter().flat_map(|table| table.lines().skip(1)) {
         let (id, sum) = row.split_once('\t').unwrap();
         let today = LessonRef::new(Some(id), lesson::text_of(id).unwrap());
@@ -274,9 +274,9 @@ fn a_released_incident_and_markdown_page_pass_their_checks() {
 /// A submission has only the numbers of its answers, so a round must keep its questions.
 #[test]
 fn released_rounds_keep_their_questions_and_answers() {
-    let tables = ["5994bf03", "5b1c6d75", "f50af13d7"].map(|it| read_file(it, "rounds.tsv"));
+    let tables = Vec::from_iter(RELEASES[2..].iter().map(|it| read_file(it, "rounds.tsv")));
     let rows: Vec<_> = tables.iter().flat_map(|table| table.lines().skip(1)).collect();
-    assert_eq!(rows.len(), 6 + 6 + 6);
+    assert_eq!(rows.len(), 6 + 6 + 6 + 6);
     for row in rows {
         let (link, released) = row.split_once('\t').unwrap();
         let round = Round::read(link.replace('/', " ").trim(), ALL, None).unwrap();
@@ -287,9 +287,9 @@ fn released_rounds_keep_their_questions_and_answers() {
 
 #[test]
 fn released_incident_links_generate_the_same_task_unless_it_was_corrected() {
-    let tables = ["5994bf03", "5b1c6d75", "f50af13d7"].map(|it| read_file(it, "incidents.tsv"));
+    let tables = Vec::from_iter(RELEASES[2..].iter().map(|it| read_file(it, "incidents.tsv")));
     let rows: Vec<_> = tables.iter().flat_map(|table| table.lines().skip(1)).collect();
-    assert_eq!(rows.len(), 2 + 2 + 2);
+    assert_eq!(rows.len(), 2 + 2 + 2 + 2);
     for row in rows {
         let (link, released) = row.split_once('\t').unwrap();
         let query: BTreeMap<_, _> = pairs(link.split_once('?').unwrap().1).into_iter().collect();

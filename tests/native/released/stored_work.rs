@@ -6,7 +6,7 @@
 //! The `storage.json` of 5994bf03 has a success in *Four of five* that the challenge no longer allows.
 //!
 //! In the files of f50af13d7, Zoë has begun a task of each kind. Its `suspend_data.tsv` has the state that a course
-//! package gave to a SCORM platform, for a lesson and for a program.
+//! package gave to a SCORM platform, for a lesson and for a program. The files of df819db2c are of the same kinds.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -207,8 +207,8 @@ fn a_stored_answer_counts_only_for_the_question_that_it_answered() {
         assert!(store.write(&mut entry, &saved));
 
         let (_, restored) = store.read_work(store.desk(), key.clone(), &task);
-        if released.contains("released 0.6.0") {
-            assert_eq!((restored.work, restored.change), (work, None), "only a sentence differs");
+        if ["released 0.6.0", "released 0.7.0"].iter().any(|it| released.contains(it)) {
+            assert_eq!((restored.work, restored.change), (work, None), "no question differs");
             continue;
         }
 
@@ -290,13 +290,16 @@ fn each_kind_of_released_task_opens_whole_from_the_storage_and_from_an_import() 
     }
 }
 
+/// Returns the store of a task in a package, from a table of `suspend_data`.
+fn open_package(table: &str, id: &str) -> Store {
+    let state = table.lines().find_map(|row| row.strip_prefix(id)?.strip_prefix('\t')).unwrap();
+    Store::for_one_learner(Box::new(Rc::new(RefCell::new(SavedState::decode(state).unwrap()))))
+}
+
 #[test]
 fn the_state_of_a_released_package_opens_whole() {
-    let open_state = |id: &str| {
-        let mut rows = include_str!("../../released/f50af13d7/suspend_data.tsv").lines();
-        let state = rows.find_map(|row| row.strip_prefix(id)?.strip_prefix('\t')).unwrap();
-        Store::for_one_learner(Box::new(Rc::new(RefCell::new(SavedState::decode(state).unwrap()))))
-    };
+    let open_state =
+        |id| open_package(include_str!("../../released/f50af13d7/suspend_data.tsv"), id);
 
     let lesson = open_task(&mut open_state(RAFT_LESSON), RAFT_LESSON, Assignment::Free);
     assert_eq!((lesson.screen.card, &lesson.screen.shown), (1, &lesson.work));
@@ -318,4 +321,42 @@ fn a_released_finished_lesson_opens_at_its_summary() {
 
     let screen = open_task(&mut store, RAFT_LESSON, Assignment::Free).screen;
     assert_eq!((screen.card, screen.shows_ending), (6, true));
+}
+
+// ---- df819db2c ----
+
+#[test]
+fn work_from_before_a_corrected_goal_opens_whole() {
+    let storage = include_str!("../../released/df819db2c/storage.json");
+    let stored = open(SavedState(serde_json::from_str(storage).unwrap()));
+
+    let progress = include_str!("../../released/df819db2c/progress.txt");
+    let mut imported = open(SavedState::default());
+    assert!(imported.import(&Transfer::read(progress).unwrap().unwrap()));
+
+    for mut store in [stored, imported] {
+        assert_eq!(store.name().as_deref(), Some("Zoë Müller"));
+        for (id, expected) in [
+            (RAFT_LESSON, "1: choice 0"),
+            ("ask-somebody-else", "0: 1 moves, reached"),
+            (PROGRAM, "0: 0 moves, program"),
+        ] {
+            assert_eq!(describe(&open_task(&mut store, id, Assignment::Free)), [expected], "{id}");
+        }
+
+        let get = |key| store.get(store.desk(), &key).unwrap();
+        let program = get(Key::program(PROGRAM, None, 0));
+        assert_eq!(get(Key::draft("workbench", &program)), format!("# not run yet\n{program}"));
+        let homework = get(Key::answers("quick-back", Assignment::Seeded));
+        assert!(homework.contains("[seed: 679432]") && homework.contains("[task 1, reached]"));
+    }
+}
+
+#[test]
+fn a_package_from_before_a_corrected_goal_opens_whole() {
+    let table = include_str!("../../released/df819db2c/suspend_data.tsv");
+    for (id, expected) in [(RAFT_LESSON, "1: choice 0"), (PROGRAM, "0: 0 moves, program")] {
+        let task = open_task(&mut open_package(table, id), id, Assignment::Free);
+        assert_eq!(describe(&task), [expected], "{id}");
+    }
 }

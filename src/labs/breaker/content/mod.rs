@@ -33,4 +33,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "hang-up-early" from "f98ab79d";
     "hang-up-early" from "5994bf03";
     "hang-up-early" from "5b1c6d75";
+    "four-of-five" from "df819db2c";
 };

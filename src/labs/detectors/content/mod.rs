@@ -28,4 +28,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "seven-opinions" from "5994bf03";
     "seven-opinions" from "5b1c6d75";
     "seven-opinions" from "f50af13d7";
+    "ask-somebody-else" from "df819db2c";
 };

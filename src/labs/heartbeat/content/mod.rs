@@ -26,4 +26,6 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "slow-or-wrong" from "523e26e";
     "slow-or-wrong" from "f98ab79d";
     "slow-or-wrong" from "5b1c6d75";
+    "neither-slow-nor-wrong" from "df819db2c";
+    "a-second-opinion" from "df819db2c";
 };

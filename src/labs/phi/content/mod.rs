@@ -27,4 +27,6 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "a-number-for-suspicion" from "523e26e";
     "a-number-for-suspicion" from "f98ab79d";
     "a-number-for-suspicion" from "5b1c6d75";
+    "taught-wrong" from "df819db2c";
+    "pause-or-crash" from "df819db2c";
 };

@@ -28,4 +28,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "quick-back" from "523e26e";
     "bad-build-or-bad-luck" from "523e26e";
     "bad-build-or-bad-luck" from "f98ab79d";
+    "large-enough-and-long-enough" from "df819db2c";
 };

@@ -39,4 +39,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "leader-in-the-minority" from "5b1c6d75";
     "nobody-leads" from "f50af13d7";
     "leader-in-the-minority" from "f50af13d7";
+    "leader-in-the-minority" from "df819db2c";
 };

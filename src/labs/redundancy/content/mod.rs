@@ -29,4 +29,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "as-much-as-they-can-bear" from "523e26e";
     "a-spare-that-is-no-spare" from "523e26e";
     "a-spare-that-is-no-spare" from "f98ab79d";
+    "as-much-as-they-can-bear" from "df819db2c";
 };

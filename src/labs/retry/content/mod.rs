@@ -33,4 +33,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "time-for-a-second-try" from "f98ab79d";
     "a-pause-without-end" from "5994bf03";
     "a-pause-without-end" from "5b1c6d75";
+    "some-failures-and-an-outage" from "df819db2c";
 };

@@ -26,4 +26,5 @@ pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "others-have-other-ways" from "523e26e";
     "others-have-other-ways" from "f98ab79d";
     "others-have-other-ways" from "5b1c6d75";
+    "time-to-object" from "df819db2c";
 };

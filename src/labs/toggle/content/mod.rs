@@ -27,4 +27,5 @@ pub const CHALLENGES: &[Exercise] = faultline_kit::challenges! {
 pub const EARLIER: &[(&str, &str)] = faultline_kit::earlier! {
     "off-for-ever" from "523e26e";
     "off-for-ever" from "f98ab79d";
+    "before-you-go-home" from "df819db2c";
 };
