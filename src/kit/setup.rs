@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
+use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use super::{Lab, Param, Run, Variant};
@@ -134,7 +135,12 @@ impl Setup {
     /// Returns an error if the parameter `less` is greater than the parameter `more`.
     pub fn check_order(&self, less: &str, more: &str) -> Result<(), String> {
         if self.param(less) > self.param(more) {
-            return Err(tr!("{less} is greater than {more}"));
+            let label = |name| self.lab.param(name).map_or("", |it| translate(it.label));
+            return Err(tr!(
+                "the setting “{less}” must not be greater than “{more}”",
+                less = label(less),
+                more = label(more)
+            ));
         }
         Ok(())
     }

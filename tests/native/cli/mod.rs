@@ -169,7 +169,7 @@ fn invalid_script_exits_with_code_2_and_reports_the_error_position() {
     assert!(stdout_of(&output).is_empty());
 
     let output = run_faultline(&["run", "-"], "lab raft election_ms_min=400\n");
-    assert_eq!((exit_code(&output), stderr_of(&output).contains("election_ms_min")), (2, true));
+    assert_eq!((exit_code(&output), stderr_of(&output).contains("Shortest election")), (2, true));
     let output = run_faultline(&["run", "-"], "lab raft\n1s restart n1\n");
     assert_eq!((exit_code(&output), stdout_of(&output).contains("n1 is not down")), (2, true));
 

@@ -204,7 +204,7 @@ fn only_live_parameters_can_change_during_a_run() {
         assert!(set(param.range.1 + 1).is_err(), "{}", param.name);
     }
     let crossed = setup(&[("timeout_ms_min", 700)]).start();
-    assert!(crossed.is_err_and(|why| why.contains("timeout_ms_max")));
+    assert!(crossed.is_err_and(|why| why.contains("“Longest heartbeat timeout”")));
 }
 
 // ---- verdicts and metrics ----
