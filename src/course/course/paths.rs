@@ -156,7 +156,16 @@ impl Path {
         items.skip_while(move |it| *it != item).skip(1).filter(|it| it.is_required())
     }
 
-    /// Returns the unfinished steps, from where the learner last worked on this path. *Continue* leads to the first.
+    /// Returns the item to which *Continue* leads: the learner's latest work if that is unfinished, on any path. Otherwise
+    /// it is a step that they have begun, or else the next one.
+    pub fn resume(&self, record: &Record) -> Option<Item> {
+        let latest = Path::all().items().into_iter().find(|it| record.latest == Some(it.id()));
+        let remaining = self.remaining(record);
+        let mut candidates = latest.into_iter().chain(remaining.iter().copied());
+        candidates.find(|it| record.is_begun(*it)).or(remaining.first().copied())
+    }
+
+    /// Returns the unfinished steps, from where the learner last worked on this path.
     pub fn remaining(&self, record: &Record) -> Vec<Item> {
         let mut items = self.items();
         let latest = items.iter().position(|it| record.latest == Some(it.id()));

@@ -18,7 +18,7 @@ pub struct Progress(pub BTreeMap<&'static str, Place>);
 pub struct Place {
     /// Whether the learner has ever completed the lesson or challenge.
     pub is_done: bool,
-    /// Zero-based index of the step at which to resume.
+    /// Zero-based index of the step at which to resume. In a story, it is the number of the stop.
     pub step: usize,
 }
 

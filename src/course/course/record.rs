@@ -41,6 +41,21 @@ impl Record {
         self.places.get(&item.id()).is_some_and(|place| place.is_done)
     }
 
+    /// Returns whether the learner has begun an item, and not finished it.
+    pub fn is_begun(&self, item: Item) -> bool {
+        self.places.get(&item.id()).is_some_and(|place| !place.is_done)
+    }
+
+    /// Returns the address at which the learner continues an item. A task finds its place by itself.
+    pub fn address(&self, item: Item) -> String {
+        match (item, self.places.get(&item.id())) {
+            (Item::Story(_), Some(&Place { is_done: false, step: stop @ 1.. })) => {
+                format!("{}?stop={stop}", item.address())
+            }
+            _ => item.address(),
+        }
+    }
+
     /// Returns whether an item is finished, and has no question left to get right.
     pub fn is_mastered(&self, item: Item) -> bool {
         self.is_finished(item) && (!item.has_questions() || self.mastered.contains(&item.id()))

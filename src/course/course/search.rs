@@ -8,7 +8,8 @@ use faultline_kit::catalogue::{self, Listed};
 use faultline_sim::language::{is_ideographic, translate};
 use faultline_sim::{SharedSort, tr};
 
-use super::tasks;
+use super::item::CHAPTERS;
+use super::{Item, tasks};
 
 /// Maximum length of a query, in characters. The rest is ignored.
 pub const QUERY_LENGTH_MAX: usize = 100;
@@ -23,6 +24,8 @@ const FILLERS: &str =
 /// The results of a query, in the order of the page. In each list, matches by name come first.
 #[derive(Debug, Default, PartialEq)]
 pub struct Matches {
+    /// The chapters, lessons and challenges whose whole title is the query.
+    pub titled: Vec<Item>,
     /// The terms that the query names.
     pub definitions: Vec<Term>,
     /// The labs that match, or that demonstrate a term whose name does.
@@ -131,6 +134,9 @@ fn find(query: &Query) -> Matches {
         },
     );
 
+    let items = CHAPTERS.iter().map(Item::Chapter).chain(tasks().map(Item::Task));
+    let titled = items.filter(|it| query.rank(it.title()) == 2).collect();
+
     let title_of =
         |id| catalogue::listing().iter().find(|lab| lab.id == id).map_or("", |lab| lab.title);
     let tasks = ranked(
@@ -138,7 +144,7 @@ fn find(query: &Query) -> Matches {
         |it| usize::from(query.is_in(&[it.title])),
         |it| query.is_in(&[it.title, it.topic, title_of(it.topic)]) || shows_term(it.topic),
     );
-    Matches { definitions, labs, tasks, terms }
+    Matches { titled, definitions, labs, tasks, terms }
 }
 
 pub(super) fn words(text: &str) -> impl Iterator<Item = String> {

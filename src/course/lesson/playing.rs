@@ -55,7 +55,7 @@ pub struct LessonPlayer {
     first_answer_results: BTreeMap<usize, bool>,
     /// The cards whose questions have been answered correctly at a later try.
     corrected: BTreeSet<usize>,
-    /// The only cards that are visited while the learner tries missed questions again.
+    /// The only cards to which *Next* leads while the learner repeats them.
     review: Option<Vec<usize>>,
     /// The elements that the card highlights, followed by the elements that each hint highlights.
     spotlights: Vec<Spotlight>,
@@ -168,6 +168,7 @@ impl LessonPlayer {
         match to {
             Move::Next | Move::Back | Move::To(_) => {
                 let Some(index) = self.neighbour(to) else { return Ok(None) };
+                self.review.take_if(|cards| !cards.contains(&index));
                 self.card_index = index;
                 self.hints_revealed = 0;
                 return self.reopen_card().map(Some);
@@ -220,6 +221,9 @@ impl LessonPlayer {
 
     /// Shows the summary in place of the last card, or returns to that card.
     pub fn show_ending(&mut self, is_shown: bool) {
+        if self.shows_ending && !is_shown {
+            self.review = None;
+        }
         self.shows_ending = is_shown && self.neighbour(Move::Next).is_none();
     }
 
@@ -320,7 +324,7 @@ impl LessonPlayer {
 
                 let changed = attempt.reached_goals() != before;
                 let given = &self.lesson.cards[self.card_index].script.setup;
-                self.recorder.tried(self.card_index, session, given);
+                self.recorder.tried(session, given);
                 match (attempt.has_reached_all_goals(), self.task()) {
                     // An assignment is decided by its checks, not by the run on display.
                     _ if self.checks.is_some() => (Phase::Attempting(attempt), changed),
@@ -340,7 +344,7 @@ impl LessonPlayer {
         };
 
         self.phase = phase;
-        self.end_work_at_limit();
+        self.record_points();
         self.note_run(session);
         changed
     }
@@ -360,6 +364,7 @@ impl LessonPlayer {
             Phase::Attempting(mut attempt) => {
                 let more = attempt.advance_audits() || more;
                 self.phase = Phase::Attempting(attempt);
+                self.record_points();
                 more
             }
             Phase::TestingSeeds(attempt, mut seed_test) => {
@@ -375,7 +380,7 @@ impl LessonPlayer {
                     Phase::TestingSeeds(attempt, seed_test)
                 };
 
-                self.end_work_at_limit();
+                self.record_points();
                 more
             }
             other => {

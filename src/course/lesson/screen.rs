@@ -8,7 +8,7 @@ use faultline_sim::{Span, StepIndex, Time};
 use serde::{Deserialize, Serialize};
 
 use super::playing::shift::{CAUSE_CARD, SHIFT_CARD};
-use super::submission::{CardWork, Key, TaskWork, TimedAction, Work};
+use super::submission::{CardWork, Key, TaskWork, TimedAction, Wording, Work, without_points};
 use super::{Lesson, Prompt};
 use crate::course::Place;
 use crate::outage::{IssuedAction, ShiftLink};
@@ -31,7 +31,7 @@ pub struct Screen {
     pub hints: usize,
     /// The position and the time of the current card's run, unless the card opens there anyway.
     pub playhead: Option<(StepIndex, Time)>,
-    /// The only cards that are visited while the learner tries missed questions again.
+    /// The only cards to which *Next* leads while the learner repeats them.
     pub review: Option<Vec<usize>>,
     /// The cards whose questions have been answered correctly at a later try.
     pub corrected: BTreeSet<usize>,
@@ -45,6 +45,9 @@ struct StoredScreen {
     screen: Screen,
     /// The cards that do not show their graded work.
     differences: BTreeMap<usize, Option<StoredCard>>,
+    /// The words of a teacher's own lesson, by which the work is found in an edited text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    wording: Option<Wording>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -64,7 +67,7 @@ impl Screen {
     /// Returns the screen that shows the graded work on the first card. Programs are stored separately, and a solution
     /// that was shown is not the learner's own try.
     pub fn of(work: &Work) -> Screen {
-        let mut shown = work.clone();
+        let mut shown = without_points(work);
         shown.retain(|_, done| match done {
             CardWork::Answered(_) => true,
             CardWork::Tried(it) => it.program.is_none() && !it.was_shown,
@@ -82,15 +85,31 @@ impl Screen {
         self.at_card(lesson.cards.iter().position(|card| card.step >= step).unwrap_or(0))
     }
 
+    /// Returns the screen that asks these cards again, one after the other. Without any, it is unchanged.
+    pub fn repeating(mut self, cards: Vec<usize>) -> Screen {
+        let Some(&first) = cards.first() else { return self };
+        self.shown.retain(|card, _| !cards.contains(card));
+        Screen { review: Some(cards), ..self.at_card(first) }
+    }
+
+    /// Returns the wording that a stored text has, if any.
+    pub(crate) fn stored_wording(text: &str) -> Option<Wording> {
+        serde_json::from_str::<StoredScreen>(text.split_once('\n')?.1).ok()?.wording
+    }
+
     /// Returns the text to store beside `work`.
-    pub(crate) fn write(&self, task: &Key, work: &Work) -> String {
+    pub(crate) fn write(&self, task: &Key, work: &Work, wording: Option<Wording>) -> String {
         let graded = Screen::of(work).shown;
         let differences = (graded.keys().chain(self.shown.keys()))
             .filter(|card| graded.get(card) != self.shown.get(card))
             .map(|card| (*card, self.shown.get(card).map(StoredCard::new)))
             .collect();
-        let stored =
-            StoredScreen { sum: task.about.sum.clone(), screen: self.clone(), differences };
+        let stored = StoredScreen {
+            sum: task.about.sum.clone(),
+            screen: self.clone(),
+            differences,
+            wording,
+        };
         let json = serde_json::to_string(&stored).expect("all keys are numbers or names");
 
         let card = task.lesson.cards.get(self.card).filter(|_| !task.lesson.is_round());
@@ -168,7 +187,8 @@ impl StoredCard {
                     Some(TimedAction { line: read_line(&line, lab).ok()?, joined })
                 };
                 let acts = acts.into_iter().map(read).collect::<Option<_>>()?;
-                let tried = TaskWork { was_reached, was_shown, acts, orders, program: None, until };
+                let tried =
+                    TaskWork { was_reached, was_shown, acts, orders, until, ..TaskWork::default() };
                 Some(CardWork::Tried(tried))
             }
         }

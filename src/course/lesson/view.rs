@@ -108,13 +108,13 @@ pub struct TaskView {
 /// Progress of testing the learner's actions with other seeds.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SeedsView {
-    /// The number of seeds passed so far.
-    pub passed: u64,
-    /// The total number of seeds to test.
+    /// The number of other seeds that have been tested.
+    pub tested: u64,
+    /// The number of other seeds.
     pub of: u64,
-    /// Whether a seed has failed.
-    pub has_failed: bool,
-    /// The goal that was missed in the run that failed.
+    /// The number of the first seed that has failed, counted from 1, once all have been tested.
+    pub first_failed: Option<u64>,
+    /// The goal that was missed with that seed.
     pub missed: Option<MissedGoal>,
 }
 

@@ -7,7 +7,7 @@
 /** @typedef {import("./lesson.js").LearnerRecord} LearnerRecord */
 /**
  * @typedef {object} Course
- * @property {() => number} total The total score, in percent.
+ * @property {() => number} total The total score, in percent with two decimals.
  * @property {(index: number) => boolean} isPassed
  * @property {() => number[]} dropped The passed tasks whose states have made room for others during this visit.
  */
@@ -47,7 +47,7 @@ function courseRecord(record, list) {
     get hasPassed() {
       return results[list.selectedIndex].isPassed;
     },
-    total: () => Math.floor(sum() / results.length),
+    total: () => Math.floor((100 * sum()) / results.length) / 100,
     isPassed: (index) => results[index].isPassed,
     dropped: () => [...states.keys()].filter((index) => results[index].isPassed && states[index] && !kept[index]),
 

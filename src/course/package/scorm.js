@@ -80,7 +80,8 @@ function scormRecord() {
       // send such an LMS the score of an unfinished run.
       if (of > 0 && (mark === "" || verdict !== "incomplete")) {
         // The learner may keep playing: the best score counts, and a pass is never revoked.
-        score = Math.max(Math.floor((met * 100) / of), score);
+        // Two decimals show one task among a hundred. Rounding down never lifts a score over a pass mark.
+        score = Math.max(Math.floor((met * 10_000) / of) / 100, score);
         set("core.score.min", 0);
         set("core.score.max", 100);
         set("core.score.raw", score);

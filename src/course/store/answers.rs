@@ -71,7 +71,7 @@ impl Store {
             && answers.has_name()
             && answers.name != name
         {
-            answers.name = name;
+            answers.rename(name);
             merged = answers.to_saved();
         }
         self.memory.set(&self.place(entry.desk, &entry.key), &merged)

@@ -53,6 +53,24 @@ impl Assignment {
     }
 }
 
+/// One text of a teacher's own lesson, as the key of its answers names it.
+pub(super) struct Edition<'a> {
+    lesson: &'a str,
+    sum: &'a str,
+    assignment: Assignment,
+}
+
+impl Edition<'_> {
+    pub fn is_of_same_lesson(&self, other: &Edition) -> bool {
+        (self.lesson, self.assignment) == (other.lesson, other.assignment)
+    }
+
+    /// Returns the id of the task.
+    pub fn task(&self) -> String {
+        format!("{}-{}", self.lesson, self.sum)
+    }
+}
+
 impl Key {
     /// The path that the learner follows.
     pub fn path() -> Key {
@@ -157,6 +175,16 @@ impl Key {
         let name =
             self.name.replacen(&format!("@{name}"), &format!("@{}", owner()?.to_lowercase()), 1);
         Some(Key::new(self.kind, name))
+    }
+
+    /// Returns the text to which answers belong, unless their task is built in.
+    pub(super) fn edition(&self) -> Option<Edition<'_>> {
+        Assignment::ALL.into_iter().find_map(|assignment| {
+            let task = self.name.strip_circumfix("lesson-", assignment.suffix())?;
+            let (lesson, sum) = task.rsplit_once('-')?;
+            let is_checksum = sum.len() == 8 && sum.bytes().all(|it| it.is_ascii_hexdigit());
+            is_checksum.then_some(Edition { lesson, sum, assignment })
+        })
     }
 
     pub(super) fn position_of_answers(&self) -> Key {

@@ -5,6 +5,7 @@
 //! | `key` | names each thing that is stored |
 //! | `learners` | gives each name a [`Desk`] of its own |
 //! | `answers` | merges two tabs' answers |
+//! | `editions` | carries work over to an edited lesson |
 //! | `task` | keeps a task's screen beside its answers |
 //! | `memory` | holds what the storage has refused |
 //! | `released` | moves what earlier releases stored |
@@ -20,6 +21,7 @@
 //! first answers stand, and the other text is kept as a version. So are answers that cannot be merged or replayed.
 
 mod answers;
+mod editions;
 mod key;
 mod learners;
 mod memory;
@@ -163,7 +165,9 @@ impl Store {
         if self.name_of(desk).is_some() {
             return;
         }
-        for key in keys {
+
+        let editions: Vec<Key> = keys.iter().flat_map(|it| self.other_editions(desk, it)).collect();
+        for key in keys.iter().chain(&editions) {
             self.memory.remove(&self.place(desk, key));
             self.memory.remove(&self.place(desk, &key.versions()));
         }

@@ -6,8 +6,9 @@ use faultline_kit::Lab;
 use faultline_kit::catalogue::Listed;
 
 use super::{Assignment, Key, Store};
-use crate::lesson::submission::{self, CardWork, LessonRef, Submission, restore};
-use crate::lesson::{self, Lesson, displayed};
+use crate::course::Place;
+use crate::lesson::submission::{self, CardWork, LessonRef, Submission, Work, restore};
+use crate::lesson::{self, Lesson, Prompt, displayed};
 
 /// The summary of one lesson in a path's ending.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,8 +19,6 @@ pub struct LessonReview {
     pub recap: Vec<String>,
     /// The mistakes in the learner's stored work.
     pub mistakes: Mistakes,
-    /// Index of the first card with a mistake.
-    pub first_mistake: Option<usize>,
 }
 
 /// The reasons to repeat a lesson.
@@ -29,6 +28,8 @@ pub struct Mistakes {
     pub wrong_answers: usize,
     /// Number of tasks whose solution was shown, and which the learner has not solved since.
     pub shown_solutions: usize,
+    /// Number of tasks that the learner has left behind unsolved.
+    pub skipped_tasks: usize,
 }
 
 impl LessonReview {
@@ -42,11 +43,11 @@ impl LessonReview {
         let recap = lesson.recap.iter().map(|line| displayed(lab, line)).collect();
 
         let about = LessonRef::new(Some(listed.id), text);
-        let (mistakes, first_mistake) = Assignment::ALL
+        let mistakes = Assignment::ALL
             .into_iter()
             .find_map(|assignment| Mistakes::stored(&about, &lesson, assignment, store))
             .unwrap_or_default();
-        Some(LessonReview { lesson: listed, recap, mistakes, first_mistake })
+        Some(LessonReview { lesson: listed, recap, mistakes })
     }
 
     /// Returns whether the stored work gives a reason to repeat the lesson.
@@ -56,14 +57,42 @@ impl LessonReview {
 }
 
 impl Mistakes {
-    /// Counts the mistakes in the stored work, and finds the card of the first. Returns `None` if no work counts in
-    /// today's lesson.
+    /// Returns the indexes of the cards on which the work has a mistake.
+    pub fn cards(key: &submission::Key, work: &Work, is_finished: bool) -> Vec<usize> {
+        let all = Mistakes::of_each_card(key, work, is_finished).enumerate();
+        all.filter(|(_, it)| *it != Mistakes::default()).map(|(card, _)| card).collect()
+    }
+
+    fn of_each_card(
+        key: &submission::Key,
+        work: &Work,
+        is_finished: bool,
+    ) -> impl Iterator<Item = Mistakes> {
+        key.lesson.cards.iter().enumerate().map(move |(index, card)| {
+            let is_left_behind = is_finished || work.range(index + 1..).next().is_some();
+            let mut found = Mistakes::default();
+            match (work.get(&index), &card.prompt) {
+                (Some(CardWork::Answered(choice)), _) => {
+                    let is_wrong =
+                        key.choice(index, *choice).is_some_and(|(_, is_right)| !is_right);
+                    found.wrong_answers = is_wrong.into();
+                }
+                (Some(CardWork::Tried(it)), _) if it.was_shown => found.shown_solutions = 1,
+                (Some(CardWork::Tried(it)), _) if it.was_reached => {}
+                (_, Prompt::Try(_)) => found.skipped_tasks = is_left_behind.into(),
+                (_, Prompt::Ask(_) | Prompt::Read) => {}
+            }
+            found
+        })
+    }
+
+    /// Counts the mistakes in the stored work. Returns `None` if no work counts in today's lesson.
     fn stored(
         about: &LessonRef,
         lesson: &Lesson,
         assignment: Assignment,
         store: &Store,
-    ) -> Option<(Mistakes, Option<usize>)> {
+    ) -> Option<Mistakes> {
         let place = Key::answers(&about.id, assignment);
         let latest = store.get(store.desk(), &place)?;
 
@@ -72,18 +101,16 @@ impl Mistakes {
         let key = Rc::new(submission::Key::new(LessonRef { seed, ..about.clone() }, lesson));
         let work = restore(&key, Some(&latest), &store.versions(store.desk(), &place)).work;
 
-        let mut mistakes = Mistakes::default();
-        let mut first = None;
-        for (&card, done) in &work {
-            match done {
-                CardWork::Answered(choice) => {
-                    let is_wrong = key.choice(card, *choice).is_some_and(|(_, is_right)| !is_right);
-                    mistakes.wrong_answers += usize::from(is_wrong);
-                }
-                CardWork::Tried(it) => mistakes.shown_solutions += usize::from(it.was_shown),
-            }
-            first = first.or((mistakes != Mistakes::default()).then_some(card));
+        let position = store.get(store.desk(), &place.position_of_answers());
+        let is_finished = position.is_some_and(|it| Place::of_position(&it).is_done)
+            || store.get(store.desk(), &Key::done(&about.id)).is_some();
+
+        let mut total = Mistakes::default();
+        for found in Mistakes::of_each_card(&key, &work, is_finished) {
+            total.wrong_answers += found.wrong_answers;
+            total.shown_solutions += found.shown_solutions;
+            total.skipped_tasks += found.skipped_tasks;
         }
-        (!work.is_empty()).then_some((mistakes, first))
+        (!work.is_empty()).then_some(total)
     }
 }

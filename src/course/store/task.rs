@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{Desk, Entry, Key, Store};
 use crate::lesson::Screen;
-use crate::lesson::submission::{self, Change, Work, saved_work};
+use crate::lesson::submission::{self, Change, Wording, Work, saved_work};
 
 /// A task as the learner left it.
 #[derive(Debug)]
@@ -22,6 +22,7 @@ pub struct StoredTask {
 impl Store {
     /// Reads the task whose answers have this key.
     pub fn read_task(&mut self, desk: Desk, key: Key, task: &Rc<submission::Key>) -> StoredTask {
+        self.carry_work_over(desk, &key, task);
         let position = self.get(desk, &key.position_of_answers());
         let (entry, restored) = self.read_work(desk, key, task);
 
@@ -53,7 +54,12 @@ impl Store {
         if is_untouched || self.is_outdated(entry) {
             is_saved
         } else {
-            self.note(entry.desk, &key, &screen.write(task, work))
+            // The cards of an outage or a round do not contain its run.
+            let is_editable = entry.key.edition().is_some()
+                && task.lesson.outage.is_none()
+                && !task.lesson.is_round();
+            let wording = is_editable.then(|| Wording::of(&task.lesson));
+            self.note(entry.desk, &key, &screen.write(task, work, wording))
         }
     }
 }

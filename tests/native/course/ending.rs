@@ -1,12 +1,13 @@
 //! The ending of a path: what was learned, what to repeat, and where to go next.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::course::{Item, PATHS, Path, Place, Record};
 use faultline_course::lesson::submission::{self, CardWork, LessonRef, TaskWork, Work, saved_work};
-use faultline_course::lesson::{self, Listed, Prompt, SavedState};
+use faultline_course::lesson::{self, LessonPlayer, Listed, Move, Prompt, SavedState, Screen};
 use faultline_course::store::{Assignment, Key, LessonReview, Mistakes, Store};
 
 fn finished(items: impl IntoIterator<Item = Item>) -> Record {
@@ -70,16 +71,13 @@ fn a_lesson_is_to_be_repeated_for_wrong_first_answers_and_shown_solutions() {
         (Assignment::Homework, 1, 0),
         (Assignment::Seeded, 1, 1),
     ] {
-        let mistakes = Mistakes { wrong_answers, shown_solutions };
+        let mistakes = Mistakes { wrong_answers, shown_solutions, skipped_tasks: 0 };
         let mut store = empty_store();
         store_work(&mut store, lesson, assignment, mistakes);
 
         let review = LessonReview::new(lesson, ALL, &store).unwrap();
         assert_eq!(review.mistakes, mistakes, "{assignment:?}");
         assert_eq!(review.should_repeat(), wrong_answers + shown_solutions > 0);
-        // The lesson begins with a task, and then asks a question.
-        let first = if shown_solutions > 0 { Some(0) } else { (wrong_answers > 0).then_some(1) };
-        assert_eq!(review.first_mistake, first);
     }
 }
 
@@ -88,7 +86,7 @@ fn another_learners_mistakes_do_not_count() {
     let lesson = PATHS[0].lessons()[0];
     let mut store = empty_store();
     store.set_name("Ada");
-    let mistakes = Mistakes { wrong_answers: 1, shown_solutions: 0 };
+    let mistakes = Mistakes { wrong_answers: 1, ..Mistakes::default() };
     store_work(&mut store, lesson, Assignment::Free, mistakes);
     assert!(LessonReview::new(lesson, ALL, &store).unwrap().should_repeat());
 
@@ -139,4 +137,47 @@ fn following_the_suggested_challenges_solves_each_challenge_of_the_path_once() {
         }
         assert_eq!(unsolved, [], "{}", path.id);
     }
+}
+
+#[test]
+fn repeating_asks_the_missed_question_and_the_skipped_task_and_then_frees_the_lesson() {
+    let id = "leader-in-the-minority";
+    let text = lesson::text_of(id).unwrap();
+    let key =
+        submission::Key::new(LessonRef::new(Some(id), text), lesson::read(text, ALL).unwrap());
+
+    // The first and the third card have tasks. Only the second answer is right.
+    let work = Work::from([(1, CardWork::Answered(0)), (3, CardWork::Answered(3))]);
+    let cards = Mistakes::cards(&key, &work, false);
+    assert_eq!(cards, [0, 1, 2]);
+    assert_eq!(Mistakes::cards(&key, &work, true), [0, 1, 2, 6]);
+
+    let screen = Screen::of(&work).repeating(cards);
+    let (mut player, _) = LessonPlayer::resume(key.lesson, BTreeMap::new(), work, screen).unwrap();
+    let session = player.go(Move::Next).unwrap().unwrap();
+    assert_eq!(player.card_view(&session).question.unwrap().chosen, None);
+
+    player.go(Move::Next).unwrap();
+    assert!(player.go(Move::Next).unwrap().is_none());
+    player.show_ending(true);
+    player.show_ending(false);
+    assert!(player.go(Move::Next).unwrap().is_some());
+}
+
+#[test]
+fn continue_leads_to_begun_work_before_any_new_step() {
+    let path = &PATHS[0];
+    let steps = path.steps();
+    let [raft_lesson, breaker_story, breaker_lesson] = steps[5..8] else { unreachable!() };
+    let mut record = finished([breaker_story]);
+    record.latest = Some(breaker_story.id());
+    assert_eq!(path.resume(&record), Some(breaker_lesson));
+
+    record.places.insert(raft_lesson.id(), Place::default());
+    assert_eq!(path.resume(&record), Some(raft_lesson));
+
+    let off_path = Item::Story("paxos");
+    record.places.insert(off_path.id(), Place { is_done: false, step: 4 });
+    record.latest = Some(off_path.id());
+    assert_eq!(path.resume(&record).map(|it| record.address(it)).unwrap(), "#/lab/paxos?stop=4");
 }

@@ -240,7 +240,7 @@ fn player_rejects_a_seed_dependent_solution_and_shows_the_failing_run() {
     while player.examine() {}
 
     let seeds = shown(&player, &session).seeds.expect("other seeds are tried");
-    assert!(seeds.has_failed && seeds.passed < 8, "{seeds:?}");
+    assert!(seeds.first_failed.is_some() && seeds.tested == 8, "{seeds:?}");
     let missed = seeds.missed.expect("a goal was missed");
 
     // With the failing seed, n4 is not the leader, so crashing n4 never leaves the cluster without a leader.

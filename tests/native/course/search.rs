@@ -1,6 +1,6 @@
 //! The front page's search, with the words that students type.
 
-use faultline_course::course::{Passages, search};
+use faultline_course::course::{Item, Passages, search};
 
 /// Queries from the course text, each with the lab that answers it.
 const QUERIES: [(&str, &str); 30] = [
@@ -69,4 +69,13 @@ fn the_changelog_comes_last() {
     let passages = passages.unwrap();
     let found: Vec<_> = passages.search("split brain").iter().map(|it| &it.address[..4]).collect();
     assert_eq!(found, ["read", "manu"]);
+}
+
+#[test]
+fn a_chapter_or_a_task_comes_first_for_its_own_title() {
+    let items = faultline_course::course::Path::all().items().into_iter();
+    for item in items.filter(|it| matches!(it, Item::Chapter(_) | Item::Task(_))) {
+        assert!(search(item.title()).titled.contains(&item), "{}", item.title());
+    }
+    assert_eq!(search("leader").titled, []);
 }

@@ -146,7 +146,7 @@ fn success() -> CardWork {
 }
 
 fn about() -> LessonRef {
-    LessonRef { id: TASK.into(), sum: "01234567".into(), seed: None }
+    LessonRef { id: TASK.into(), sum: "01234567".into(), ..LessonRef::default() }
 }
 
 /// Changes the first task, so that it refuses every stored success. The stored work is that of the release `version`.

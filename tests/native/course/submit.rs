@@ -103,7 +103,7 @@ fn the_command_line_creates_a_submission_that_earns_its_stated_points() {
     let solution = &lesson.cards[0].assignment().unwrap().solution.as_ref().unwrap().text;
     fs::write(folder.join("task.txt"), without_solutions(OWN_ASSIGNMENT)).unwrap();
 
-    let right = format!("is_mine = True\n{solution}").replace('\n', "\r\n");
+    let right = solution.replacen("    if ", "    if True and ", 1).replace('\n', "\r\n");
     let cases: [(&str, &str, &[&str], Option<bool>); 5] = [
         ("task.txt", right.as_str(), &["Zoë Müller"][..], Some(true)),
         ("task.txt", &right, &["Ada & Ben", "--seed-from-name"], Some(true)),

@@ -179,7 +179,9 @@ fn multi_seed_check_results_are_identical_on_all_executors() {
     let lucky = assert_same_on_all_executors(|executor| {
         check_solution(&challenge("solution crash leader"), None, executor)
     });
-    assert!(lucky.seeds.is_some_and(|seeds| seeds.has_failed && seeds.missed.is_some()));
+    assert!(
+        lucky.seeds.is_some_and(|seeds| seeds.first_failed.is_some() && seeds.missed.is_some())
+    );
 }
 
 #[test]

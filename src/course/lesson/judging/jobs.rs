@@ -146,13 +146,13 @@ impl CardSource {
         let Prompt::Try(task) = &card.prompt else { return None };
 
         let mut test = SeedTest::new(task, actions);
-        test.passed_seeds = offset - 1;
+        test.tested_seeds = offset - 1;
         test.total_seeds = offset;
         while !test.is_over() {
             test.advance(&card);
             pause().await;
         }
-        Some(test.passed_seeds == offset)
+        Some(test.passed_seeds == 1)
     }
 
     async fn failures_with_seed_offset(&self, offset: u64) -> Option<Box<RunResult>> {

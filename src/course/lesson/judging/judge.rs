@@ -16,6 +16,8 @@ use faultline_sim::{Input, NodeId, Span, StepIndex, Time, tr};
 use super::criteria_tracker::{CriteriaTracker, CriterionStatus};
 use super::design::DesignAudits;
 use super::reason::{missed_goal_reason, timed_event};
+use super::trial::SeedTest;
+use crate::lesson::programs::checks::AssignmentChecks;
 use crate::lesson::validation::fairness::shuffled_order;
 use crate::lesson::{Card, Criterion, MissedGoal, Offers, Question, SolutionStep, Task};
 
@@ -400,6 +402,24 @@ impl Attempt {
         self.tracker.statuses().iter().map(|status| status.reached_at.is_some()).collect()
     }
 
+    /// Returns the number of goals reached, and the number of seeds with which all goals were reached. A program's
+    /// checks cover the lesson's own seed too.
+    pub(crate) fn goals_and_seeds_passed(
+        &self,
+        seed_test: Option<&SeedTest>,
+        checks: Option<&AssignmentChecks>,
+    ) -> (u64, u64) {
+        let reached = self.reached_goals().into_iter().map(u64::from).sum();
+        let Some(AssignmentChecks { report, .. }) = checks else {
+            let others = seed_test.map_or(0, |it| it.passed_seeds);
+            return (reached, u64::from(self.has_reached_all_goals()) + others);
+        };
+
+        let goals = &report.goals[..self.task.goals.len()];
+        let always = goals.iter().filter(|it| it.failed_runs == 0).count() as u64;
+        (if self.task.counts_every_run() { always } else { reached }, report.passed_runs)
+    }
+
     /// Returns the missed goal to report.
     pub(crate) fn first_missed(&self) -> Option<(&crate::lesson::Goal, &CriterionStatus)> {
         let goals = self.task.goals.iter().zip(self.tracker.statuses());
@@ -474,6 +494,11 @@ impl Attempt {
             let last = session.inputs().filter(|recorded| !recorded.is_scripted()).last()?;
             Some(last.time + self.timeout())
         })
+    }
+
+    /// Returns the latest time at which a goal may still be reached without another action.
+    pub(crate) fn last_chance(&self, session: &Session) -> Option<Time> {
+        self.time_limit().or_else(|| self.deadline(session).max(latest_goal_deadline(&self.task)))
     }
 
     /// Returns the time from the last action until the goals are overdue, in a task without a time limit.

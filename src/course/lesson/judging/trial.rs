@@ -141,7 +141,7 @@ pub(crate) fn reaches_goals(
     // Test the other seeds with resolved actions, as for a learner: `crash leader` becomes a crash of the node that
     // led in the first run.
     let mut seed_test = SeedTest::new(task, trial.attempt.learner_actions(&trial.session));
-    while reached && !seed_test.is_over() {
+    while reached && !seed_test.is_over() && seed_test.first_failed_seed.is_none() {
         seed_test.advance(card);
     }
     match seed_test.skip_reason {
@@ -160,9 +160,11 @@ fn with_seed_offset(card: &Card, offset: u64) -> Card {
     card
 }
 
-/// Tests a learner's actions with each of a task's other seeds.
+/// Tests a learner's actions with each of a task's other seeds. It continues after a failure, because each seed earns a
+/// point.
 pub struct SeedTest {
     pub actions: Vec<SolutionStep>,
+    pub tested_seeds: u64,
     pub passed_seeds: u64,
     pub total_seeds: u64,
     current_trial: Option<TaskTrial>,
@@ -170,7 +172,9 @@ pub struct SeedTest {
     is_replaying_failed_seed: bool,
     /// The error for a seed that was skipped because its run never reaches the start of the task.
     skip_reason: Option<LineError>,
-    /// The run that missed the goals, kept until it is shown.
+    /// The offset of the first seed that has failed.
+    first_failed_seed: Option<u64>,
+    /// The run of that seed, kept until it is shown.
     pub failed_run: Option<Session>,
     pub failure_was_shown: bool,
     /// The goal that the failed run missed.
@@ -182,11 +186,13 @@ impl SeedTest {
     pub fn new(task: &Task, actions: Vec<SolutionStep>) -> SeedTest {
         SeedTest {
             actions,
+            tested_seeds: 0,
             passed_seeds: 0,
             total_seeds: task.seeds,
             current_trial: None,
             is_replaying_failed_seed: false,
             skip_reason: None,
+            first_failed_seed: None,
             failed_run: None,
             failure_was_shown: false,
             missed_goal: None,
@@ -195,31 +201,35 @@ impl SeedTest {
     }
 
     pub fn is_over(&self) -> bool {
-        self.passed_seeds == self.total_seeds || self.has_failed()
+        self.tested_seeds == self.total_seeds
     }
 
     /// Lists the offsets of the seeds that can be handed to workers.
     pub(crate) fn upcoming_seed_offsets(&self) -> impl Iterator<Item = u64> {
-        (self.passed_seeds + 1..=self.total_seeds)
-            .filter(|_| !self.is_replaying_failed_seed && !self.has_failed())
+        (self.tested_seeds + 1..=self.total_seeds).filter(|_| !self.is_replaying_failed_seed)
     }
 
     /// Accepts the result of the first upcoming seed.
     pub(crate) fn accept_seed_result(&mut self, has_passed: bool) {
         self.current_trial = None;
-        self.is_replaying_failed_seed = !has_passed;
-        self.passed_seeds += u64::from(has_passed);
+        if has_passed || self.first_failed_seed.is_some() {
+            self.count_seed(has_passed);
+        } else {
+            self.is_replaying_failed_seed = true;
+        }
     }
 
-    fn has_failed(&self) -> bool {
-        self.failed_run.is_some() || self.failure_was_shown
+    fn count_seed(&mut self, has_passed: bool) {
+        self.is_replaying_failed_seed = false;
+        self.tested_seeds += 1;
+        self.passed_seeds += u64::from(has_passed);
     }
 
     pub fn view(&self) -> SeedsView {
         SeedsView {
-            passed: self.passed_seeds,
+            tested: self.tested_seeds,
             of: self.total_seeds,
-            has_failed: self.has_failed(),
+            first_failed: self.first_failed_seed.filter(|_| self.is_over()),
             missed: self.missed_goal.clone(),
         }
     }
@@ -230,7 +240,7 @@ impl SeedTest {
             return;
         }
 
-        let card = with_seed_offset(card, self.passed_seeds + 1);
+        let card = with_seed_offset(card, self.tested_seeds + 1);
         let Prompt::Try(task) = &card.prompt else { return };
 
         // Drop the action limit. The limit was already checked in the original attempt, where inputs applied together
@@ -249,16 +259,18 @@ impl SeedTest {
                 let seed = card.script.setup.seed;
                 self.skip_reason =
                     Some((line, format!("with seed={seed}, which `seeds` also tests: {why}")));
-                self.passed_seeds += 1;
-                return;
+                return self.count_seed(true);
             }
         };
 
         match trial.advance() {
-            Ok(Some(true)) => self.passed_seeds += 1,
+            Ok(Some(true)) => self.count_seed(true),
             Ok(None) => self.current_trial = Some(trial),
             // An action that is rejected with this seed also counts as a failure.
+            Ok(Some(false)) | Err(_) if self.first_failed_seed.is_some() => self.count_seed(false),
             Ok(Some(false)) | Err(_) => {
+                self.count_seed(false);
+                self.first_failed_seed = Some(self.tested_seeds);
                 self.missed_line = trial.attempt.first_missed().map(|(goal, _)| goal.line);
                 let (run, missed) = trial.into_failure();
                 self.failed_run = Some(run);

@@ -16,7 +16,8 @@ impl LessonPlayer {
         (0..self.lesson.cards.len()).filter(is_missed).collect()
     }
 
-    /// Narrows the lesson to the missed questions. Returns the session of the first, if there is one.
+    /// Leads through the missed questions, until the learner goes to another card. Returns the session of the first, if
+    /// there is one.
     pub fn review(&mut self) -> Result<Option<Session>, String> {
         let missed = self.missed_questions();
         let Some(&first) = missed.first() else { return Ok(None) };
@@ -31,7 +32,7 @@ impl LessonPlayer {
         let is_visited = |index: &usize| self.review.as_ref().is_none_or(|it| it.contains(index));
         match to {
             Move::To(index) => (index < self.lesson.cards.len()).then_some(index),
-            Move::Back => (0..self.card_index).rfind(is_visited),
+            Move::Back => self.card_index.checked_sub(1),
             _ => (self.card_index + 1..self.lesson.cards.len()).find(is_visited),
         }
     }

@@ -154,9 +154,21 @@ impl LessonPlayer {
         };
     }
 
-    /// If the attempt was judged at the time limit, truncates the recorded work at that time, so that a replay gets the
-    /// same result.
-    pub(super) fn end_work_at_limit(&mut self) {
+    /// Records the points of an unfinished attempt. If it was judged at the time limit, its work ends at that time, so
+    /// that a replay gets the same result.
+    pub(super) fn record_points(&mut self) {
+        let unfinished = match &self.phase {
+            Phase::Attempting(attempt) => Some((attempt, None)),
+            Phase::TestingSeeds(attempt, test) => Some((attempt, Some(&**test))),
+            _ => None,
+        };
+        if let (Some((attempt, seed_test)), Some(task)) = (unfinished, self.task()) {
+            let (goals, seeds) = attempt.goals_and_seeds_passed(seed_test, self.checks.as_ref());
+            let is_judged = self.checks.as_ref().is_none_or(|it| it.report.is_complete());
+            let points = if is_judged { task.points(goals, seeds) } else { 0 };
+            self.recorder.earned(self.card_index, points);
+        }
+
         if let (Some(limit), Some(CardWork::Tried(tried))) =
             (self.judged_at, self.recorder.work.get_mut(&self.card_index))
         {

@@ -198,7 +198,7 @@ impl Card {
         self.solution().is_some_and(|solution| solution.trim() == text.trim())
     }
 
-    /// Returns whether `text` is a solution that is too long to be met by chance, apart from its comments and names.
+    /// Returns whether `text` is a solution that is too long to be met by chance, apart from its comments, names and additions.
     pub(crate) fn is_copy_of_solution(&self, text: &str) -> bool {
         let setup = &self.script.setup;
         let start = setup.program().unwrap_or_default();

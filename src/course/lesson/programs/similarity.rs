@@ -1,4 +1,4 @@
-//! Recognizes a copy of a Python program, whatever its comments, texts, layout and names.
+//! Recognizes a copy of a Python program, whatever its comments, texts, layout, names and added statements.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,13 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 /// copying. A learner may well arrive at exactly the same smaller correction.
 const NEW_LINES_MIN: usize = 8;
 
-/// Returns whether `program` can only be a copy of `solution`. Both began as `start`.
+/// Returns whether `program` can only be a copy of `solution`: it has all of its statements, in their order. Both began
+/// as `start`.
 pub(super) fn is_copy(program: &str, solution: &str, start: &str) -> bool {
     let given: BTreeSet<_> = code_lines(start).into_iter().collect();
     let solution = code_lines(solution);
     let new_lines = solution.iter().filter(|line| !given.contains(*line)).count();
 
-    new_lines >= NEW_LINES_MIN && numbered(&code_lines(program)) == numbered(&solution)
+    let mut own_lines = code_lines(program).into_iter().map(|line| numbered(&line));
+    let mut solution_lines = solution.iter().map(|line| numbered(line));
+    new_lines >= NEW_LINES_MIN && solution_lines.all(|line| own_lines.any(|own| own == line))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,9 +27,10 @@ enum Token<Name> {
     Symbol(char),
 }
 
-/// Returns the tokens of each line that has more than a comment, a docstring or `pass`.
+/// Returns the tokens of each logical line that has more than a comment, a docstring or `pass`.
 fn code_lines(program: &str) -> Vec<Vec<Token<&str>>> {
     let mut lines = vec![Vec::new()];
+    let mut open_brackets = 0_usize;
     let mut rest = program;
     while let Some(first) = rest.chars().next() {
         let length_until = |is_end: fn(char) -> bool| rest.find(is_end).unwrap_or(rest.len());
@@ -37,12 +41,16 @@ fn code_lines(program: &str) -> Vec<Vec<Token<&str>>> {
                 let length = length_until(|c| !c.is_alphanumeric() && c != '_');
                 (length, Some(Token::Name(&rest[..length])))
             }
-            _ if first.is_whitespace() => (first.len_utf8(), None),
+            '\\' => (1 + rest[1..].find('\n').map_or(0, |it| it + 1), None),
+            _ if first.is_whitespace() || first == ';' => (first.len_utf8(), None),
             _ => (first.len_utf8(), Some(Token::Symbol(first))),
         };
 
-        if first == '\n' {
-            lines.push(Vec::new());
+        match first {
+            '(' | '[' | '{' => open_brackets += 1,
+            ')' | ']' | '}' => open_brackets = open_brackets.saturating_sub(1),
+            '\n' | ';' if open_brackets == 0 => lines.push(Vec::new()),
+            _ => {}
         }
         lines.last_mut().expect("there is a first line").extend(token);
         rest = &rest[length..];
@@ -64,8 +72,8 @@ fn literal_length(text: &str) -> usize {
     bytes.len().min(at + quote.len())
 }
 
-/// Joins the lines, and numbers the names in the order of their first use.
-fn numbered(lines: &[Vec<Token<&str>>]) -> Vec<Token<usize>> {
+/// Numbers the names of a line in the order of their first use.
+fn numbered(line: &[Token<&str>]) -> Vec<Token<usize>> {
     let mut numbers = BTreeMap::new();
     let number = |token: &Token<_>| match *token {
         Token::Name(name) => {
@@ -75,7 +83,7 @@ fn numbered(lines: &[Vec<Token<&str>>]) -> Vec<Token<usize>> {
         Token::Text => Token::Text,
         Token::Symbol(symbol) => Token::Symbol(symbol),
     };
-    lines.iter().flatten().map(number).collect()
+    line.iter().map(number).collect()
 }
 
 #[cfg(test)]
@@ -90,13 +98,15 @@ mod tests {
     }
 
     #[test]
-    fn comments_texts_layout_and_names_do_not_disguise_a_solution() {
+    fn comments_texts_layout_names_and_padding_do_not_disguise_a_solution() {
         let solution = solution(NEW_LINES_MIN);
         for copy in [
             format!("# Ben's own\n{solution}\n\npass"),
             solution.replace(":\n", ":  # it's mine\n    \"\"\"A \"docstring\".\n    \"\"\"\n"),
             solution.replace("votes", "ballots").replace("'hello'", "\"hi\""),
             solution.replace(", ", ",\r\n\t"),
+            format!("{solution}x = 0\n"),
+            solution.replace(")\n", "); x = 0\n    log(x)\n").replace(" + ", " \\\n + "),
         ] {
             assert!(is_copy(&copy, &solution, START), "{copy}");
         }

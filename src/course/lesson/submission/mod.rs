@@ -1,7 +1,7 @@
 //! Submissions: texts that record a learner's work in a lesson, with everything needed to replay it.
 //!
 //! ```text
-//! [Faultline 0.7.0 hand-in]
+//! [Faultline 0.8.0 hand-in]
 //! [name: Ada Lovelace]
 //! [time: 2027-01-15T09:30:00Z]
 //! [lesson: leader-in-the-minority 8f3a21c0] The leader in the minority
@@ -15,22 +15,24 @@
 //! [question 1: answer 3] Right: Two of them.
 //!
 //! [right answers: 1 of 4] [goals: 0 of 3] [seeds: 0 of 2]
-//! [digest: 1f2e3d4c5b6a7988 9c0b7859]
+//! [digest: 1f2e3d4c5b6a7988 9c0b785941d2]
 //! ```
 //!
 //! Only the parts in brackets are parsed; the rest is for human readers. A submission therefore survives being wrapped,
 //! quoted, stripped of its line breaks or surrounded by other text.
 //!
 //! A [`Replay`] repeats the recorded work. The score in the text is itself computed by a replay, so an unmodified
-//! submission always matches. The checksum after the digest reveals an edit even if the lesson or the simulation has
+//! submission always matches. The seal after the digest reveals an edit even if the lesson or the simulation has
 //! been corrected since. Neither verifies the identity of the author.
 
 pub mod names;
 mod program;
 pub mod replay;
 pub mod revision;
+mod seal;
 mod stored;
 pub mod text;
+mod wording;
 mod work;
 
 use std::hash::Hasher;
@@ -53,6 +55,8 @@ pub use stored::{Change, Restored};
 pub use text::{
     InvalidSubmission, Submission, find_in_plain, normalize_name, saved_work, with_time, write,
 };
+pub(crate) use wording::Wording;
+pub(crate) use work::without_points;
 pub use work::{CardWork, TaskWork, TimedAction, Work, WorkRecorder};
 pub use work::{is_settled, record_attempt};
 
@@ -65,6 +69,8 @@ pub struct LessonRef {
     pub sum: String,
     /// The seed derived from the learner's name, which replaces the lesson's own seed.
     pub seed: Option<u64>,
+    /// The name from which the seed was derived, if the learner has corrected it since.
+    pub earlier_name: Option<String>,
 }
 
 impl LessonRef {
@@ -75,7 +81,8 @@ impl LessonRef {
             || Request::read(text).map_or_else(|_| slug(&outline.title), |it| it.id()),
             str::to_string,
         );
-        LessonRef { id, sum: outline.homework.unwrap_or_else(|| lesson_checksum(text)), seed: None }
+        let sum = outline.homework.unwrap_or_else(|| lesson_checksum(text));
+        LessonRef { id, sum, ..LessonRef::default() }
     }
 
     /// Returns the text of this built-in lesson from an earlier release, if the checksum of such a text equals `sum`.

@@ -50,9 +50,12 @@ fn candidate_seeds(name: &str) -> impl Iterator<Item = u64> {
 
 /// Returns whether `seed` is one of the candidate seeds of `name`.
 pub fn is_seed_of_name(name: &str, seed: u64) -> bool {
-    // The name may have been converted between composed and decomposed accents in transit.
-    let spellings = [name.to_string(), to_nfc(name), name.nfd().collect()];
-    spellings.iter().any(|name| is_seed_of_spelling(name, seed))
+    spellings(name).iter().any(|name| is_seed_of_spelling(name, seed))
+}
+
+/// Returns the forms that a name may have had before its accents were composed or decomposed in transit.
+pub(super) fn spellings(name: &str) -> [String; 3] {
+    [name.to_string(), to_nfc(name), name.nfd().collect()]
 }
 
 /// Returns whether `seed` is a candidate seed of exactly these code points. It needs no Unicode tables.

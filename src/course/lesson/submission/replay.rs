@@ -1,7 +1,7 @@
 //! Replays a learner's work in a lesson to compute its score: right answers, goals reached and seeds passed.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::hash::Hasher;
 use std::rc::Rc;
 
@@ -132,6 +132,9 @@ pub struct Replay {
     pub copied_points: Option<u64>,
     /// The choice for each question's card, as numbered in the text that the learner had.
     submitted_choices: BTreeMap<usize, usize>,
+    /// The cards whose attempts continue past their recorded end while a goal is open. A learner stops when the goals
+    /// of their own text are reached, which may be too early for a corrected goal.
+    pub continued_cards: BTreeSet<usize>,
 }
 
 impl Replay {
@@ -172,6 +175,7 @@ impl Replay {
             program_error: None,
             copied_points: None,
             submitted_choices: answered_choices(submitted).collect(),
+            continued_cards: BTreeSet::new(),
         }
     }
 
@@ -327,14 +331,16 @@ impl Replay {
                     }
                 }
 
-                self.digest.write(replay.session.digest().as_bytes());
+                let digest = replay.recorded_digest.unwrap_or_else(|| replay.session.digest());
+                self.digest.write(digest.as_bytes());
                 [reached, seeds].into_iter().for_each(|count| self.digest.write_u64(count));
             }
             (None, Some(CardWork::Tried(tried)), Prompt::Try(_)) => {
                 self.digest.write_u8(u8::from(tried.was_shown));
                 tried.program.iter().for_each(|text| self.digest.write(text.as_bytes()));
                 let replay = TaskReplay::begin(card, tried.clone());
-                let replay = replay.map_err(|why| format!("{}: {why}", heading()))?;
+                let mut replay = replay.map_err(|why| format!("{}: {why}", heading()))?;
+                replay.continues = self.continued_cards.contains(&self.card_index);
                 if !tried.was_shown {
                     let time = replay.session.clock();
                     let step = replay.session.position();
@@ -390,9 +396,12 @@ struct TaskReplay {
     attempt: Attempt,
     pending_actions: VecDeque<TimedAction>,
     until: Time,
-    /// The test with additional seeds, and the number of seeds that have failed. The test starts once the goals are
-    /// reached with the lesson's own seed.
-    seed_test: Option<(SeedTest, u64)>,
+    /// Whether the run continues past the recorded end while a goal is open.
+    continues: bool,
+    /// The run's digest at the recorded end, once it has continued.
+    recorded_digest: Option<String>,
+    /// The test with additional seeds, which starts once the goals are reached with the lesson's own seed.
+    seed_test: Option<SeedTest>,
     /// The checks of a programming assignment. They cover the lesson's own seed as well as the additional seeds.
     checks: Option<AssignmentChecks>,
     /// The first error that stopped the program in the first run. A restart removes it from the run.
@@ -421,6 +430,8 @@ impl TaskReplay {
             attempt,
             pending_actions,
             until,
+            continues: false,
+            recorded_digest: None,
             seed_test: None,
             checks: None,
             first_error: None,
@@ -432,12 +443,8 @@ impl TaskReplay {
         if let Some(checks) = &mut self.checks {
             return Ok(!checks.advance());
         }
-        if let Some((seed_test, failed)) = &mut self.seed_test {
+        if let Some(seed_test) = &mut self.seed_test {
             seed_test.advance(&self.card);
-            if seed_test.failed_run.take().is_some() {
-                *failed += 1;
-                seed_test.passed_seeds += 1;
-            }
             return Ok(seed_test.is_over());
         }
 
@@ -474,10 +481,18 @@ impl TaskReplay {
                 Ok(false)
             }
             (_, None) if self.attempt.has_reached_all_goals() && self.task.seeds > 0 => {
-                self.seed_test = Some((
-                    SeedTest::new(&self.task, self.attempt.learner_actions(&self.session)),
-                    0,
-                ));
+                let actions = self.attempt.learner_actions(&self.session);
+                self.seed_test = Some(SeedTest::new(&self.task, actions));
+                Ok(false)
+            }
+            (_, None)
+                if self.continues
+                    && !self.attempt.has_reached_all_goals()
+                    && let Some(end) = self.attempt.last_chance(&self.session)
+                    && self.until < end =>
+            {
+                self.recorded_digest.get_or_insert_with(|| self.session.digest());
+                self.until = end.min(self.until + Span::from_secs(1));
                 Ok(false)
             }
             (_, None) => Ok(true),
@@ -515,22 +530,7 @@ impl TaskReplay {
             return (0, 0);
         }
 
-        let reached =
-            self.attempt.reached_goals().iter().filter(|reached| **reached).count() as u64;
-        if let Some(checks) = &self.checks {
-            let goals = &checks.report.goals[..self.task.goals.len()];
-            let always = goals.iter().filter(|it| it.failed_runs == 0).count() as u64;
-            return (
-                if self.task.counts_every_run() { always } else { reached },
-                checks.report.passed_runs,
-            );
-        }
-
-        let others = self
-            .seed_test
-            .as_ref()
-            .map_or(0, |(seed_test, failed)| seed_test.passed_seeds - failed);
-        (reached, u64::from(self.attempt.has_reached_all_goals()) + others)
+        self.attempt.goals_and_seeds_passed(self.seed_test.as_ref(), self.checks.as_ref())
     }
 }
 

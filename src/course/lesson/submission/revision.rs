@@ -155,6 +155,12 @@ pub fn has_same_runs(one: &Lesson, other: &Lesson) -> bool {
         && one.cards.iter().zip(&other.cards).all(is_same_card)
 }
 
+/// Returns whether two versions of a card have the same conditions for their goals, if they have any.
+pub fn has_same_goals(one: &Card, other: &Card) -> bool {
+    let (Prompt::Try(one), Prompt::Try(other)) = (&one.prompt, &other.prompt) else { return true };
+    one.goals.iter().map(|it| &it.criterion).eq(other.goals.iter().map(|it| &it.criterion))
+}
+
 fn is_same_run(one: &Script, other: &Script) -> bool {
     fn lines(script: &Script) -> impl Iterator<Item = (&Trigger, Option<&Action>)> {
         script

@@ -10,7 +10,7 @@ use crate::lesson::{self, Criterion, Lesson, Offers, Prompt, Question};
 
 /// The entries about one question or task. There is at least one.
 #[derive(Clone, Copy)]
-struct CardEntries<'a>(&'a [WorkEntry]);
+pub(super) struct CardEntries<'a>(pub &'a [WorkEntry]);
 
 impl<'a> CardEntries<'a> {
     fn is_same_card(self, other: CardEntries) -> bool {
@@ -32,14 +32,14 @@ impl<'a> CardEntries<'a> {
     }
 
     fn standing(self) -> Standing<'a> {
-        let WorkEntry::Task { was_reached, was_shown, .. } = self.0[0] else {
+        let WorkEntry::Task { was_reached, was_shown, points, .. } = self.0[0] else {
             return Standing::Answer;
         };
         let program = match self.0.get(1) {
             Some(WorkEntry::Program(packed)) => Some(packed.as_str()),
             _ => None,
         };
-        Standing::of_attempt(was_reached, was_shown, program)
+        Standing::of_attempt(was_reached, was_shown, points, program)
     }
 }
 
@@ -63,6 +63,14 @@ impl Submission {
         self.done.is_empty()
     }
 
+    /// Changes the name. The name that has given the seed stays on record, so that the work keeps its run.
+    pub(crate) fn rename(&mut self, name: String) {
+        let earlier = std::mem::replace(&mut self.name, name);
+        if self.about.seed.is_some() {
+            self.about.earlier_name.get_or_insert(earlier);
+        }
+    }
+
     /// Returns whether both have the same answers and actions.
     pub(crate) fn has_same_work(&self, other: &Submission) -> bool {
         self.cards().count() == other.cards().count() && self.cards().all(|it| other.has(it))
@@ -70,7 +78,9 @@ impl Submission {
 
     /// Returns whether one release made both for the same text and seed, so that their cards can be mixed.
     pub(crate) fn can_merge_with(&self, other: &Submission) -> bool {
-        self.version == other.version && self.about == other.about
+        let [one, other] =
+            [self, other].map(|it| (&it.version, &it.about.id, &it.about.sum, it.about.seed));
+        one == other
     }
 
     /// Adds what has changed between the copies `base` and `later`. Returns false if a success was left out.
@@ -92,7 +102,7 @@ impl Submission {
         has_all_successes
     }
 
-    fn cards(&self) -> impl Iterator<Item = CardEntries<'_>> {
+    pub(super) fn cards(&self) -> impl Iterator<Item = CardEntries<'_>> {
         let continues_card = |_: &WorkEntry, next: &WorkEntry| {
             !matches!(next, WorkEntry::Answer { .. } | WorkEntry::Task { .. })
         };
@@ -109,7 +119,7 @@ impl Submission {
 pub enum Change {
     /// A release has changed the task.
     Task,
-    /// The seed came from a name that has been corrected since.
+    /// The work has the seed of another name.
     Name,
 }
 
@@ -189,7 +199,7 @@ fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usi
         }
 
         let checked = check(key, index, done.clone(), is_revised);
-        if checked.as_ref() != Some(&done) {
+        if checked.as_ref().is_none_or(|it| was_reached(it) != was_reached(&done)) {
             stale_cards.push(Some(index));
         }
         valid.extend(checked.map(|it| (index, it)));
@@ -201,11 +211,16 @@ fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usi
     }
 
     for (index, done) in valid {
-        if !work.contains_key(&index) || done.standing().is_settled() {
+        // The copies are added from the latest to the earliest.
+        if work.get(&index).is_none_or(|later| done.standing().stands_against(later.standing())) {
             work.insert(index, done);
         }
     }
     Ok(stale_cards)
+}
+
+fn was_reached(done: &CardWork) -> bool {
+    matches!(done, CardWork::Tried(it) if it.was_reached)
 }
 
 /// Returns the indexes of the cards that ask something else than the question with the same number in the copy's text.
@@ -245,11 +260,16 @@ fn is_same_question(then: &Question, now: &Question) -> bool {
     }
 }
 
-/// Returns a card's work if it replays. A success that now misses a goal becomes an unfinished attempt.
+/// Returns a card's work if it replays. A success that now misses a goal becomes an unfinished attempt, with its points.
 ///
 /// Judging takes long, so only work from another release or text is judged. Programs never are, because the page checks
 /// them when it opens, and another one that passes replaces them.
-fn check(key: &Rc<Key>, index: usize, mut done: CardWork, is_revised: bool) -> Option<CardWork> {
+pub(super) fn check(
+    key: &Rc<Key>,
+    index: usize,
+    mut done: CardWork,
+    is_revised: bool,
+) -> Option<CardWork> {
     let card = &key.lesson.cards[index];
     let is_outage = key.lesson.outage.is_some();
     let replay = Replay::new(key.clone(), Work::from([(index, done.clone())]));
@@ -260,6 +280,9 @@ fn check(key: &Rc<Key>, index: usize, mut done: CardWork, is_revised: bool) -> O
             let score = replay.finish().ok()?;
             tried.was_reached &=
                 if is_outage { score.goals.got > 0 } else { score.seeds.got > task.seeds };
+            if !tried.was_reached && !tried.was_shown {
+                tried.points = task.points(score.goals.got, score.seeds.got);
+            }
             true
         }
         (CardWork::Tried(tried), _) => is_outage || accepts(card, tried),

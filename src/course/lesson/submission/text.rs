@@ -3,18 +3,17 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
-use std::hash::Hasher;
 
 use chrono::{DateTime, SecondsFormat};
 use faultline_play::script::{clean, read_line, values};
 use faultline_play::share::link::packed::{Unpacked, pack, unpack};
-use faultline_sim::{Digest, Time};
+use faultline_sim::Time;
 use serde::{Deserialize, Serialize};
 
 use super::LessonRef;
 use super::replay::{Fraction, Key, Score};
 use super::revision::ChoiceText;
-use super::work::{CardWork, TaskWork, TimedAction, Work};
+use super::work::{CardWork, TaskWork, TimedAction, Work, without_points};
 use crate::lesson::{Lesson, Prompt, Release};
 use crate::outage::IssuedAction;
 
@@ -56,7 +55,7 @@ pub struct Submission {
     pub time: Option<i64>,
     /// The text after each answer, which begins with the words of the choice.
     pub choice_texts: Vec<ChoiceText>,
-    /// The checksum that follows the digest, or an empty string. See [`Submission::expected_seal`].
+    /// The checksum that follows the digest, or an empty string.
     pub(super) seal: String,
 }
 
@@ -80,6 +79,8 @@ pub(super) enum WorkEntry {
         number: usize,
         was_reached: bool,
         was_shown: bool,
+        /// The points of an unfinished attempt. Only saved work has them.
+        points: u64,
     },
     Act {
         words: String,
@@ -100,10 +101,11 @@ impl fmt::Display for WorkEntry {
             WorkEntry::Answer { question, choice } => {
                 write!(out, "[question {question}: answer {choice}]")
             }
-            WorkEntry::Task { number, was_reached, was_shown } => {
+            WorkEntry::Task { number, was_reached, was_shown, points } => {
                 let reached = if *was_reached { ", reached" } else { "" };
                 let shown = if *was_shown { ", shown how" } else { "" };
-                write!(out, "[task {number}{reached}{shown}]")
+                let points = if *points > 0 { format!(", points {points}") } else { String::new() };
+                write!(out, "[task {number}{reached}{shown}{points}]")
             }
             WorkEntry::Act { words, joined } => {
                 write!(out, "[{}{words}]", if *joined { "and " } else { "" })
@@ -144,7 +146,7 @@ pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
         format!(" {}: {}", if right { "Right" } else { "Wrong" }, without_brackets(words))
     };
     let mut text = format_header(VERSION, name, about, &lesson.title)
-        + &format_work(lesson, work, &feedback)
+        + &format_work(lesson, &without_points(work), &feedback)
         + "\n";
 
     let Score { answers, goals, seeds, digest } = score;
@@ -189,12 +191,15 @@ pub fn saved_work(name: &str, about: &LessonRef, lesson: &Lesson, work: &Work) -
 
 pub(super) fn format_header(version: &str, name: &str, about: &LessonRef, title: &str) -> String {
     let name = normalize_name(name);
-    let LessonRef { id, sum, seed } = about;
+    let LessonRef { id, sum, seed, earlier_name } = about;
     let title = without_brackets(title);
     let mut text =
         format!("[Faultline {version} hand-in]\n[name: {name}]\n[lesson: {id} {sum}] {title}\n");
     if let Some(seed) = seed {
         text.push_str(&format!("[seed: {seed}] It comes from the name.\n"));
+    }
+    if let Some(earlier) = earlier_name {
+        text.push_str(&format!("[earlier name: {}]\n", normalize_name(earlier)));
     }
     text
 }
@@ -230,8 +235,8 @@ fn format_work(lesson: &Lesson, work: &Work, feedback: &dyn Fn(usize, usize) -> 
 }
 
 fn format_task_work(number: usize, tried: &TaskWork, lesson: &Lesson) -> String {
-    let TaskWork { was_reached, was_shown, .. } = *tried;
-    let mut text = format!("{}\n", WorkEntry::Task { number, was_reached, was_shown });
+    let TaskWork { was_reached, was_shown, points, .. } = *tried;
+    let mut text = format!("{}\n", WorkEntry::Task { number, was_reached, was_shown, points });
     if let Some(program) = &tried.program {
         // Pack the program, because email loses indentation.
         text.push_str(&format!("{}\n", WorkEntry::Program(pack(program))));
@@ -350,6 +355,8 @@ impl SubmissionParser {
         if value("name").is_some() {
             let (_, typed) = fact.split_at(4);
             *name = normalize_name(typed.trim_start_matches([':', ' ']));
+        } else if value("earlier name:").is_some() {
+            about.earlier_name = Some(normalize_name(&fact["earlier name:".len()..]));
         } else if let Some(of) = value("lesson") {
             let (id, sum) = of.rsplit_once(' ').ok_or_else(unknown)?;
             about.id = id.replace(' ', "-");
@@ -368,7 +375,9 @@ impl SubmissionParser {
             let was_reached = rest.contains("reached");
             let was_shown = rest.contains("shown how");
             let number = parse_positive_integer(rest.split(',').next().unwrap_or_default())?;
-            done.push(WorkEntry::Task { number, was_reached, was_shown });
+            let points = rest.split_once("points").map(|(_, it)| parse_positive_integer(it));
+            let points = points.transpose()?.unwrap_or_default() as u64;
+            done.push(WorkEntry::Task { number, was_reached, was_shown, points });
         } else if value("program").is_some() {
             let line = fact["program".len()..].replace(' ', "").replace('+', "-").replace('/', "_");
             match done.last_mut() {
@@ -441,33 +450,6 @@ impl Submission {
         self.version.parse().ok()
     }
 
-    /// Returns whether the submission has a seal, or a version that always writes one.
-    pub fn is_sealed(&self) -> bool {
-        !self.seal.is_empty() || self.release() >= Some(Release::V0_7)
-    }
-
-    /// Returns whether the seal matches the work.
-    pub fn has_valid_seal(&self) -> bool {
-        self.seal == self.expected_seal()
-    }
-
-    /// Returns the checksum of the version, the work and the totals. Unlike the digest, it needs no replay, so it tells
-    /// an edit from a corrected lesson or simulation. It ignores the name and any punctuation that may change in transit.
-    fn expected_seal(&self) -> String {
-        let Score { answers, goals, seeds, digest } = &self.claims;
-        let texts = [&self.version, &self.about.sum, digest].map(String::clone);
-
-        let mut seal = Digest::default();
-        for text in texts.into_iter().chain(self.done.iter().map(WorkEntry::to_string)) {
-            let kept = text.bytes().filter(|it| it.is_ascii_alphanumeric() || b".|".contains(it));
-            kept.chain(*b" ").for_each(|it| seal.write_u8(it.to_ascii_lowercase()));
-        }
-
-        let totals = [answers, goals, seeds].into_iter().flat_map(|it| [it.got, it.of]);
-        totals.chain(self.about.seed).for_each(|it| seal.write_u64(it));
-        seal.text()[..8].into()
-    }
-
     /// Returns the number of tasks whose solution the learner viewed.
     pub fn shown_how(&self) -> usize {
         let is_shown = |fact: &&WorkEntry| matches!(fact, WorkEntry::Task { was_shown: true, .. });
@@ -497,9 +479,9 @@ impl Submission {
                 );
                 continue;
             }
-            if let WorkEntry::Task { number, was_reached, was_shown } = *fact {
+            if let WorkEntry::Task { number, was_reached, was_shown, points } = *fact {
                 let here = card_index(&tasks, "task", number)?;
-                let tried = TaskWork { was_reached, was_shown, ..TaskWork::default() };
+                let tried = TaskWork { was_reached, was_shown, points, ..TaskWork::default() };
                 work.insert(here, CardWork::Tried(tried));
                 task = Some(here);
                 continue;

@@ -28,6 +28,8 @@ pub struct TaskWork {
     pub was_reached: bool,
     /// Whether the learner viewed the solution.
     pub was_shown: bool,
+    /// The points that the page has seen an unfinished attempt earn. They decide only which attempt is kept.
+    pub points: u64,
     /// The learner's actions, in order.
     pub acts: Vec<TimedAction>,
     /// The operator's actions, if the task is an outage. Other tasks use `acts`.
@@ -62,23 +64,34 @@ impl WorkRecorder {
         self.work.entry(card_index).or_insert(CardWork::Answered(choice));
     }
 
-    /// Records the current attempt at a task. `given` is the task's original setup.
-    pub fn tried(&mut self, card_index: usize, session: &Session, given: &Setup) {
+    /// Notes the moves of the current attempt at a task. `given` is the task's original setup.
+    pub(crate) fn tried(&mut self, session: &Session, given: &Setup) {
         self.latest_attempt = TaskWork::of(session, given, self.is_showing_solution);
-        self.store_latest_attempt(card_index);
     }
 
-    /// Marks the latest attempt as having reached all goals.
-    pub fn reached(&mut self, card_index: usize) {
-        self.latest_attempt.iter_mut().for_each(|tried| tried.was_reached = true);
-        self.store_latest_attempt(card_index);
+    /// Records the latest attempt as unfinished, unless a better one is recorded.
+    pub(crate) fn earned(&mut self, card_index: usize, points: u64) {
+        let Some(latest) = self.latest_attempt.clone() else { return };
+        let points = if latest.was_shown { 0 } else { points };
+        record_attempt(&mut self.work, card_index, TaskWork { points, ..latest });
     }
 
-    /// Stores the latest attempt, unless the stored one stands against it.
-    fn store_latest_attempt(&mut self, card_index: usize) {
-        let Some(newest) = &self.latest_attempt else { return };
-        record_attempt(&mut self.work, card_index, newest.clone());
+    /// Records the latest attempt as having reached all goals.
+    pub(crate) fn reached(&mut self, card_index: usize) {
+        let Some(latest) = self.latest_attempt.clone() else { return };
+        record_attempt(&mut self.work, card_index, TaskWork { was_reached: true, ..latest });
     }
+}
+
+/// Returns the work without the points of its unfinished attempts.
+pub(crate) fn without_points(work: &Work) -> Work {
+    let mut work = work.clone();
+    for done in work.values_mut() {
+        if let CardWork::Tried(tried) = done {
+            tried.points = 0;
+        }
+    }
+    work
 }
 
 /// Records an attempt at a card, unless the earlier work on that card stands against it.
@@ -100,35 +113,53 @@ pub fn is_settled(work: &Work, card_index: usize) -> bool {
 #[derive(Clone, Copy)]
 pub(super) enum Standing<'a> {
     Answer,
-    /// An attempt that has not reached all goals.
-    Unfinished,
+    /// An attempt that has not reached all goals with all seeds.
+    Unfinished {
+        points: u64,
+    },
+    /// A success with the solution's help, which earns nothing.
+    Shown,
     Success {
-        was_shown: bool,
         program: Option<&'a str>,
     },
 }
 
 impl<'a> Standing<'a> {
-    pub(crate) fn of_attempt(was_reached: bool, was_shown: bool, program: Option<&'a str>) -> Self {
-        if was_reached { Standing::Success { was_shown, program } } else { Standing::Unfinished }
+    pub(crate) fn of_attempt(
+        was_reached: bool,
+        was_shown: bool,
+        points: u64,
+        program: Option<&'a str>,
+    ) -> Self {
+        match (was_reached, was_shown) {
+            (false, _) => Standing::Unfinished { points },
+            (true, true) => Standing::Shown,
+            (true, false) => Standing::Success { program },
+        }
     }
 
-    /// Returns whether this work counts instead of later work. A first answer does. A success gives way only to a
-    /// success without the solution's help, and only if it had that help or the later one has another program.
+    /// Returns whether this work counts instead of later work. A first answer does, and so does a better attempt. Of
+    /// two equally good attempts, the later one counts if it is unfinished or has another program.
     pub(crate) fn stands_against(self, later: Standing) -> bool {
         match (self, later) {
-            (Standing::Unfinished, _) => false,
-            (
-                Standing::Success { was_shown, program },
-                Standing::Success { was_shown: false, program: later_program },
-            ) => !was_shown && program == later_program,
-            (Standing::Answer | Standing::Success { .. }, _) => true,
+            (Standing::Answer, _) => true,
+            (Standing::Success { program }, Standing::Success { program: later }) => {
+                program == later
+            }
+            (Standing::Success { .. }, _) => true,
+            (_, Standing::Answer | Standing::Success { .. }) => false,
+            (Standing::Shown, Standing::Shown) => true,
+            (Standing::Shown, Standing::Unfinished { points }) => points == 0,
+            (Standing::Unfinished { points }, Standing::Shown) => points > 0,
+            (Standing::Unfinished { points }, Standing::Unfinished { points: later }) => {
+                points > later
+            }
         }
     }
 
     /// Returns whether the learner has nothing left to do on the card.
     pub fn is_settled(self) -> bool {
-        matches!(self, Standing::Answer | Standing::Success { was_shown: false, .. })
+        matches!(self, Standing::Answer | Standing::Success { .. })
     }
 }
 
@@ -137,7 +168,7 @@ impl CardWork {
         match self {
             CardWork::Answered(_) => Standing::Answer,
             CardWork::Tried(it) => {
-                Standing::of_attempt(it.was_reached, it.was_shown, it.program.as_deref())
+                Standing::of_attempt(it.was_reached, it.was_shown, it.points, it.program.as_deref())
             }
         }
     }
@@ -188,6 +219,7 @@ impl TaskWork {
         (!acts.is_empty() || program.is_some()).then_some(TaskWork {
             was_reached: false,
             was_shown,
+            points: 0,
             acts,
             orders: Vec::new(),
             program,
