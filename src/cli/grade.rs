@@ -9,7 +9,8 @@ use serde::Serialize;
 
 use faultline_grading::{
     AttemptPolicy, ClassList, FILE_MAX, FILE_TOO_LARGE, GradebookError, GradebookOptions, Grading,
-    Row, csv, gradebook, is_hidden_path, questions_csv, read_lesson_file, time_of_row,
+    Row, count_ungraded, csv, gradebook, is_hidden_path, questions_csv, read_lesson_file,
+    time_of_row,
 };
 
 use super::{ExitStatus, GradeArgs, progress};
@@ -58,7 +59,7 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     let times = grading.times();
     let received = rows.len();
     if let Some(class) = &class {
-        class.skipped_lines(&rows).iter().for_each(|note| eprintln!("{note}"));
+        class.warnings(&rows).iter().for_each(|note| eprintln!("{note}"));
         class.note_unlisted_students(&mut rows);
     }
 
@@ -73,8 +74,8 @@ pub(super) fn grade(args: &GradeArgs, out: &mut impl Write) -> io::Result<ExitSt
     }
 
     let as_claimed = rows.iter().filter(|row| row.is_as_claimed).count();
-    let ungraded = rows[..received].iter().filter(|row| row.points.is_none()).count();
-    let mut is_complete = as_claimed == rows.len() && ungraded == 0;
+    let ungraded = count_ungraded(&rows[..received]);
+    let mut is_complete = received == rows.len() && ungraded == 0;
     if args.json {
         for (index, row) in rows.iter().enumerate() {
             serde_json::to_writer(&mut *out, &JsonRow { row, time: time_of_row(&times, index) })?;

@@ -418,7 +418,7 @@ never used as a key. \
 Two submissions count as equal if they have the same actions at the same times. This checks work, not identity: in \
 a short task two people may honestly do the same.
 
-Exit status: 0 all submissions match their replay; 1 a submission differs from it, has no grade, is missing or could \
+Exit status: 0 all submissions have a grade; 1 a submission has no grade, is missing or could \
 not be assigned; 2 a named file, lesson, task or column is missing, or the sheet cannot be filled in.";
 
 const WORKSHEET_HELP: &str = "\

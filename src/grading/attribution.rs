@@ -21,6 +21,8 @@ pub(crate) struct Attribution {
     pub disputed: Vec<usize>,
     /// The student who sent it, if that is known.
     pub sender: Option<usize>,
+    /// Whether only its sender connects it to the class list, and none of its authors.
+    pub has_unlisted_author: bool,
     notes: Vec<String>,
 }
 
@@ -149,6 +151,7 @@ impl ClassList {
         let mut found = Attribution {
             credited: sender.into_iter().collect(),
             sender,
+            has_unlisted_author: authors.iter().all(|(_, students)| students.is_empty()),
             ..Attribution::default()
         };
 

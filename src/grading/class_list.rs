@@ -10,7 +10,7 @@ mod mismatch;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use faultline_encoding::decode_text;
+use faultline_encoding::decode;
 
 use crate::intake::table::{Table, is_email_address};
 use crate::intake::uploader::Platform;
@@ -36,6 +36,8 @@ pub struct ClassList {
     columns: Columns,
     /// Whether the file is a plain list of names, to which the header was added.
     is_plain: bool,
+    /// The name of the encoding that was assumed, unless the file is in Unicode.
+    guessed_encoding: Option<&'static str>,
     pub(crate) students: Vec<Student>,
     /// The platform whose numbers the id column holds, if any.
     pub(crate) platform: Option<Platform>,
@@ -145,7 +147,7 @@ impl ClassList {
             return Err(ClassListError::Archive);
         }
 
-        let text = decode_text(bytes);
+        let (text, guessed_encoding) = decode(bytes);
         let mut sheet = Table::read(&text);
         if sheet.rows.iter().any(|row| row.len() > CELLS_MAX / sheet.rows.len()) {
             return Err(ClassListError::TooLarge);
@@ -173,6 +175,7 @@ impl ClassList {
             platform: platform_of(&sheet.rows[header_row], &sheet.rows),
             columns: Columns::of(&sheet.rows[header_row], &sheet.rows[header_row + 1..]),
             is_plain: header.is_none(),
+            guessed_encoding,
             sheet,
             header_row,
             students: Vec::new(),

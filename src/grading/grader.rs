@@ -2,16 +2,18 @@
 
 mod keys;
 mod majority;
+mod seeds;
 mod task;
 pub(crate) mod verdict;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use faultline_kit::Lab;
 use serde::{Deserialize, Serialize};
 
 use crate::Row;
 use crate::copies::{self, Fingerprint};
+use crate::intake::uploader::overview_paths;
 use crate::intake::{Document, DocumentSource, read_documents};
 use faultline_course::lesson::submission::names::to_nfc;
 use faultline_course::lesson::submission::replay::{Replay, Score};
@@ -21,7 +23,7 @@ use faultline_course::lesson::submission::text::{
 use faultline_course::lesson::{Release, is_lesson, outline};
 use faultline_course::practice;
 use keys::{Basis, HOW_TO_NAME_A_LESSON, Keys, Marking, NamedLesson};
-use majority::BuiltInText;
+use majority::{BuiltInText, Origin};
 use verdict::Verdict;
 
 pub use task::{GradingOutput, GradingTask};
@@ -34,6 +36,8 @@ pub struct Grading {
     keys: Keys,
     /// The time of each item added so far, including those that are not valid submissions.
     times: Vec<Option<i64>>,
+    /// The paths of the overviews that a platform has added to the uploads so far, such as `index.html`.
+    overviews: BTreeSet<String>,
     waiting: VecDeque<PendingSubmission>,
     current_replay: Option<(PendingSubmission, Marking, Replay)>,
     /// Every valid submission, so that a corrected lesson can grade it again.
@@ -71,10 +75,12 @@ impl Grading {
     /// a result row is added that states why it cannot be graded.
     pub fn add_file(&mut self, file: &str, bytes: &[u8]) {
         for Document { source, text } in read_documents(file, bytes) {
+            self.overviews.extend(overview_paths(&source.place));
             let found = text.as_deref().map(find_in_plain).unwrap_or_default();
             if found.is_empty() {
+                let is_other_text = text.is_ok();
                 let why = text.map_or_else(|why| why, |text| describe_other_file(&source, &text));
-                self.add_row(ungraded_row(&source, "", why));
+                self.add_row(Row { is_other_text, ..ungraded_row(&source, "", why) });
             }
 
             for submission in found {
@@ -136,7 +142,8 @@ impl Grading {
 
     /// Returns the number of processed items and the total.
     pub fn progress(&self) -> (usize, usize) {
-        (self.results.len(), self.times.len())
+        let overviews = self.overview_numbers().len();
+        (self.results.len() - overviews, self.times.len() - overviews)
     }
 
     /// Returns the ids of the labs that the next submission needs. The caller must pass them to [`Grading::advance`].
@@ -163,7 +170,8 @@ impl Grading {
             Ok(marking) => {
                 let Marking { key, work, fitted, .. } = &marking;
                 let sum = &pending.submission.about.sum;
-                let replay = Replay::of_version(sum, work, key.clone(), fitted.clone());
+                let mut replay = Replay::of_version(sum, work, key.clone(), fitted.clone());
+                replay.continued_cards = marking.cards_with_corrected_goals();
                 self.current_replay = Some((pending, marking, replay));
             }
             Err(why) => self.record_failure(&pending, why),
@@ -173,20 +181,34 @@ impl Grading {
 
     /// Returns the rows so far, in the order in which the submissions were added.
     pub fn rows(&self) -> Vec<Row> {
-        let results = || self.results.values();
+        let results = || self.results.values().filter(|it| !self.is_overview(&it.row));
         let mut rows: Vec<Row> = results().map(|it| it.row.clone()).collect();
 
         let fingerprints: Vec<_> = results().map(|it| &it.fingerprint).collect();
         copies::mark_copies(&mut rows, &fingerprints);
 
         let texts: Vec<_> = results().map(|it| it.text.as_ref()).collect();
-        majority::keep_one_text(&mut rows, &texts);
+        let origins: Vec<_> = results().map(|it| it.origin.as_ref()).collect();
+        majority::compare_with_class(&mut rows, &texts, &origins);
+        seeds::check_earlier_names(&mut rows, &origins);
         rows
     }
 
     /// Returns when each row's submission was made, in seconds since 1970, if it says so. Grading must have finished.
     pub fn times(&self) -> Vec<Option<i64>> {
-        self.times.clone()
+        let overviews = self.overview_numbers();
+        let numbered = (1..).zip(&self.times);
+        numbered.filter(|(number, _)| !overviews.contains(number)).map(|(_, time)| *time).collect()
+    }
+
+    /// An overview gets no row. Its uploads may be added after it, so it is left out only when the rows are read.
+    fn is_overview(&self, row: &Row) -> bool {
+        row.name.is_empty() && self.overviews.contains(&row.file)
+    }
+
+    fn overview_numbers(&self) -> BTreeSet<usize> {
+        let overviews = self.results.iter().filter(|(_, it)| self.is_overview(&it.row));
+        overviews.map(|(number, _)| *number).collect()
     }
 
     fn add_row(&mut self, row: Row) {
@@ -215,6 +237,11 @@ impl Grading {
         let verdict = Verdict { submission, marking, replay: &replay, score };
         let row = verdict.fill(pending.ungraded_row(String::new()));
 
+        let origin = submission.release().map(|release| Origin {
+            release,
+            is_verified: verdict.is_verified(),
+            earlier_name: verdict.earlier_name().map(String::from),
+        });
         let text = match marking.basis {
             Basis::BuiltIn { last_release } => Some(BuiltInText {
                 id: about.id.clone(),
@@ -235,7 +262,7 @@ impl Grading {
         };
 
         let fingerprint = Fingerprint { lesson: about.id.clone(), acts };
-        self.results.insert(pending.number, GradingOutput { row, fingerprint, text });
+        self.results.insert(pending.number, GradingOutput { row, fingerprint, text, origin });
     }
 }
 

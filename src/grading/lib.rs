@@ -17,4 +17,4 @@ pub use gradebook::{AttemptPolicy, Gradebook, GradebookError, GradebookOptions, 
 pub use grader::{Grading, GradingOutput, GradingTask};
 pub use intake::{FILE_MAX, FILE_TOO_LARGE, find, is_hidden_path, read_lesson_file};
 pub use tables::time_of_row;
-pub use tables::{QuestionRow, Row, csv, questions, questions_csv};
+pub use tables::{QuestionRow, Row, count_ungraded, csv, questions, questions_csv};

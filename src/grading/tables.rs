@@ -49,6 +49,19 @@ pub struct Row {
     pub group: Option<usize>,
     /// The student's answers to the questions.
     pub answers_given: Vec<Answer>,
+    /// Whether the file is a readable text without any submission.
+    #[serde(skip)]
+    pub is_other_text: bool,
+}
+
+/// Returns the number of rows that lack a grade. A text that accompanies a student's graded work, such as a greeting or
+/// the source of a program, needs none.
+pub fn count_ungraded(rows: &[Row]) -> usize {
+    let graded = rows.iter().filter(|row| row.points.is_some() && !row.id.is_empty());
+    let senders: BTreeSet<&str> = graded.map(|row| row.id.as_str()).collect();
+
+    let is_attachment = |row: &Row| row.is_other_text && senders.contains(row.id.as_str());
+    rows.iter().filter(|row| row.points.is_none() && !is_attachment(row)).count()
 }
 
 impl Row {

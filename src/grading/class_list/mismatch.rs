@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{ClassList, Student, StudentIndex, quoted_cells};
-use crate::names::{bare_name, squash};
+use crate::names::{authors, bare_name, squash};
 use crate::tables::Row;
 
 /// Finds the students whose row has all the words of a name, in any of its cells.
@@ -48,8 +48,31 @@ impl ClassList {
         ))
     }
 
+    /// Returns a sentence for each way in which the list may have been misread.
+    pub fn warnings(&self, rows: &[Row]) -> Vec<String> {
+        self.encoding_warning(rows).into_iter().chain(self.skipped_lines(rows)).collect()
+    }
+
+    /// Names the guessed encoding, if a listed name depends on it and no submission has that spelling.
+    fn encoding_warning(&self, rows: &[Row]) -> Option<String> {
+        let encoding = self.guessed_encoding?;
+        let submitted = rows.iter().filter(|row| !row.file.is_empty());
+        let names =
+            submitted.flat_map(|row| [vec![row.name.as_str()], authors(&row.name)].concat());
+        let confirmed: BTreeSet<usize> =
+            names.flat_map(|name| self.students_named(name)).copied().collect();
+
+        let is_doubtful =
+            |index: &usize| !confirmed.contains(index) && !self.students[*index].name.is_ascii();
+        let student = (0..self.students.len()).find(is_doubtful)?;
+        Some(format!(
+            "The class list is not in UTF-8, so it was read as {encoding}: {}. If that is misspelled, save the list as “CSV UTF-8”, and grade again.",
+            self.describe_reading(student)
+        ))
+    }
+
     /// Returns a sentence for each doubtful row to which no submission belongs.
-    pub fn skipped_lines(&self, rows: &[Row]) -> Vec<String> {
+    fn skipped_lines(&self, rows: &[Row]) -> Vec<String> {
         let attributions = rows.iter().map(|row| self.attribute(row));
         let credited: BTreeSet<usize> = attributions.flat_map(|it| it.credited).collect();
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::Row;
 use crate::attribution::Attribution;
 use crate::intake::uploader::Uploader;
-use crate::names::is_name_in_file_name;
+use crate::names::{is_name_in_file_name, loose_name_key};
 
 /// A submission, and the students that it belongs to.
 pub(super) type Credit<'a> = (&'a Row, &'a Attribution);
@@ -37,6 +37,17 @@ pub(super) fn resolve<'a>(
             ));
             continue;
         }
+
+        // A nickname is the sender's own only as long as they have sent nobody else's work.
+        let authors: BTreeSet<_> = credits.iter().map(|it| loose_name_key(&it.0.name)).collect();
+        credits.retain(|(row, found)| {
+            let counts = authors.len() == 1 || !found.has_unlisted_author;
+            notes.extend((!counts).then(|| {
+                let author = &row.name;
+                format!("the submission of {author} for “{task}” was ignored: this student sent work by several authors")
+            }));
+            counts
+        });
 
         // Naming a classmate as an author must not change the mark that the classmate earned with their own team.
         credits.retain(|credit| {

@@ -22,7 +22,11 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
     let mut is_complete = true;
 
     let mut by_loose_name = BTreeMap::new();
-    for ((id, _), rows) in rows_by_person(marks.rows) {
+    let people = rows_by_person(marks.rows);
+    let mut authors_by_upload: BTreeMap<_, usize> = BTreeMap::new();
+    people.keys().for_each(|it| *authors_by_upload.entry((it.id, &it.sender)).or_default() += 1);
+
+    for (Person { id, sender, .. }, rows) in &people {
         let name = rows
             .iter()
             .map(|row| row.name.as_str())
@@ -37,7 +41,11 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
             .map(|it| format!("{it} has a similar name, and was taken to be another student"))
             .into_iter()
             .collect();
-        let points = marks.of_student(&rows, &mut notes);
+        if authors_by_upload[&(*id, sender)] > 1 {
+            notes.push(format!("the sender {id} also has work by another author, in its own row"));
+            is_complete = false;
+        }
+        let points = marks.of_student(rows, &mut notes);
 
         remarks.extend(notes.iter().map(|note| format!("{name}: {note}")));
         notes.extend(rows.iter().map(|row| row.note.clone()).filter(|note| !note.is_empty()));
@@ -53,9 +61,19 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
     (write_csv(b',', std::iter::once(header).chain(lines)), is_complete)
 }
 
-/// Groups rows by id, and by whatever else is needed to tell the people with that id apart.
-fn rows_by_person(rows: &[Row]) -> BTreeMap<(&str, String), Vec<&Row>> {
-    let person = |row: &Row| match Uploader::with_number(&row.file, &row.id) {
+/// What one student's rows share.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Person<'a> {
+    id: &'a str,
+    /// What tells the senders with this id apart.
+    sender: String,
+    /// The key of the author's name.
+    author: String,
+}
+
+/// Groups rows by their sender and their author. A file without an author joins one of its sender's.
+fn rows_by_person(rows: &[Row]) -> BTreeMap<Person<'_>, Vec<&Row>> {
+    let sender = |row: &Row| match Uploader::with_number(&row.file, &row.id) {
         Some(Uploader { platform, name, .. }) if platform != Platform::Canvas => name_key(name),
         None if !row.id.is_empty() && !row.id.contains('@') => String::new(),
         // Several students' work may be forwarded from one email address, and any file name may look like one from
@@ -74,11 +92,21 @@ fn rows_by_person(rows: &[Row]) -> BTreeMap<(&str, String), Vec<&Row>> {
         by_name.entry(name_key(&row.name)).or_insert(Some(row)).take_if(|it| it.id != row.id);
     }
 
-    let mut people: BTreeMap<(&str, String), Vec<&Row>> = BTreeMap::new();
+    let mut by_sender: BTreeMap<(&str, String), Vec<&Row>> = BTreeMap::new();
     for row in rows.iter().filter(|row| !row.name.is_empty() || !row.id.is_empty()) {
         let namesake = by_name.get(&name_key(&row.name)).copied().flatten();
         let known = namesake.filter(|_| row.id.is_empty()).unwrap_or(row);
-        people.entry((known.id.as_str(), person(known))).or_default().push(row);
+        by_sender.entry((known.id.as_str(), sender(known))).or_default().push(row);
+    }
+
+    let mut people: BTreeMap<Person, Vec<&Row>> = BTreeMap::new();
+    for ((id, sender), rows) in by_sender {
+        let author_of = |row: &Row| row.score.is_some().then(|| loose_name_key(&row.name));
+        let first_author = rows.iter().find_map(|row| author_of(row)).unwrap_or_default();
+        for row in rows {
+            let author = author_of(row).unwrap_or_else(|| first_author.clone());
+            people.entry(Person { id, sender: sender.clone(), author }).or_default().push(row);
+        }
     }
     people
 }

@@ -2,16 +2,16 @@
 //!
 //! A key comes from a built-in task, or from a lesson that the teacher has named, and never from a submitted file.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use faultline_kit::Lab;
 use serde::{Deserialize, Serialize};
 
 use faultline_course::lesson::submission::revision::{
-    choice_texts, has_same_runs, with_revised_choices,
+    choice_texts, has_same_goals, has_same_runs, with_revised_choices,
 };
-use faultline_course::lesson::submission::{Key, LessonRef, Submission, Work, slug};
+use faultline_course::lesson::submission::{CardWork, Key, LessonRef, Submission, Work, slug};
 use faultline_course::lesson::{Release, earlier_texts, listed, outline, read, text_of};
 use faultline_course::practice;
 
@@ -193,6 +193,19 @@ impl Keys {
 }
 
 impl Marking {
+    /// Returns the cards of the attempts whose goals the teacher has corrected. If the student's text is unknown, that
+    /// may be any attempt that succeeded.
+    pub fn cards_with_corrected_goals(&self) -> BTreeSet<usize> {
+        let is_corrected = |(card, done): &(&usize, &CardWork)| match (done, &self.own_key) {
+            (CardWork::Tried(_), Some(own)) => {
+                !has_same_goals(&own.lesson.cards[**card], &self.key.lesson.cards[**card])
+            }
+            (CardWork::Tried(tried), None) => tried.was_reached,
+            (CardWork::Answered(_), _) => false,
+        };
+        self.work.iter().filter(is_corrected).map(|(card, _)| *card).collect()
+    }
+
     fn refused(self, why: String) -> Marking {
         Marking { basis: Basis::Refused, refusal: Some(why), ..self }
     }

@@ -7,7 +7,7 @@ use faultline_play::jobs::{Job, Task, pause};
 use serde::{Deserialize, Serialize};
 
 use super::keys::required_labs;
-use super::{BuiltInText, Fingerprint, Grading, Keys, NamedLesson, PendingSubmission, Row};
+use super::{BuiltInText, Fingerprint, Grading, Keys, NamedLesson, Origin, PendingSubmission, Row};
 
 thread_local! {
     /// The keys of the last task on this thread. Computing an answer key takes longer than most replays do.
@@ -29,11 +29,13 @@ pub struct GradingOutput {
     pub(super) fingerprint: Fingerprint,
     /// The built-in text by which it was marked, if any.
     pub(super) text: Option<BuiltInText>,
+    /// Where the submission comes from, if it has been replayed.
+    pub(super) origin: Option<Origin>,
 }
 
 impl From<Row> for GradingOutput {
     fn from(row: Row) -> GradingOutput {
-        GradingOutput { row, fingerprint: Fingerprint::default(), text: None }
+        GradingOutput { row, fingerprint: Fingerprint::default(), text: None, origin: None }
     }
 }
 

@@ -9,6 +9,8 @@ use faultline_course::lesson::submission::text::{VERSION, newer_version_note};
 use faultline_course::lesson::submission::{CardWork, Fraction, Replay, Score, Submission};
 use faultline_course::lesson::{Release, listed};
 
+const DIGEST_DIGITS: usize = 16;
+
 /// A submission beside the result of its replay.
 pub(super) struct Verdict<'a> {
     pub submission: &'a Submission,
@@ -66,6 +68,22 @@ impl Verdict<'_> {
         self.replay.digest_with(claims.answers) == claims.digest
     }
 
+    /// Returns whether an edit would have shown: in the seal, or else in the digest. A corrected goal explains another
+    /// digest.
+    pub fn is_verified(&self) -> bool {
+        self.submission.is_sealed()
+            || self.has_same_digest()
+            || self.marking.own_key.is_some() && !self.replay.continued_cards.is_empty()
+    }
+
+    /// Returns the name that has given the seed, if the student has corrected it since.
+    pub fn earlier_name(&self) -> Option<&str> {
+        let Submission { name, about, .. } = self.submission;
+        let seed = about.seed.filter(|seed| !is_seed_of_name(name, *seed))?;
+        let earlier = about.earlier_name.as_deref().filter(|_| self.submission.may_be_renamed());
+        earlier.filter(|earlier| is_seed_of_name(earlier, seed))
+    }
+
     /// Describes the edit, if the submission cannot be what Faultline wrote.
     fn edit(&self) -> Option<String> {
         let Verdict { submission, marking, score, .. } = *self;
@@ -98,6 +116,16 @@ impl Verdict<'_> {
                 && !(is_same_count(claims.goals, score.goals)
                     && is_same_count(claims.seeds, score.seeds));
 
+        let digits = claims.digest.as_bytes();
+        let is_possible = digits.len() == DIGEST_DIGITS
+            && digits.iter().all(u8::is_ascii_hexdigit)
+            && digits.iter().any(|it| *it != digits[0]);
+        let other_edit = if submission.has_changed_name() {
+            Some("it was made under another name, or its name was garbled".into())
+        } else {
+            (!is_possible).then(|| "no run has this digest".into())
+        };
+
         let unknown_version = (!submission.release().is_some_and(Release::is_known))
             .then(|| format!("Faultline never had the version {:.20}", submission.version));
         let detail = is_edited.then(|| {
@@ -106,7 +134,7 @@ impl Verdict<'_> {
                 format!("its {what} a different digest")
             })
         });
-        detail.or(unknown_version).map(|why| format!("it was changed: {why}"))
+        detail.or(other_edit).or(unknown_version).map(|why| format!("it was changed: {why}"))
     }
 
     /// Describes the first total that differs from the replay's.
@@ -128,7 +156,7 @@ impl Verdict<'_> {
     fn seed_mismatch(&self) -> Option<String> {
         let Submission { name, about, .. } = self.submission;
         let why = match about.seed {
-            Some(seed) if !is_seed_of_name(name, seed) => {
+            Some(seed) if !is_seed_of_name(name, seed) && self.earlier_name().is_none() => {
                 "the seed does not match the name: the name was garbled, or the work is somebody else's"
             }
             None if self.marking.key.lesson.seed_from_name => {
@@ -184,7 +212,8 @@ impl Verdict<'_> {
     fn remarks(&self) -> impl Iterator<Item = String> {
         let Verdict { submission, marking, replay, score } = *self;
         let copied = replay.copied_points.map(|_| {
-            "its program is the task's solution, apart from comments and names".to_string()
+            "its program is the task's solution, apart from comments, names and added lines"
+                .to_string()
         });
         let stopped = replay.program_error.as_ref().map(|it| format!("its program stopped: {it}"));
 
@@ -195,6 +224,10 @@ impl Verdict<'_> {
             .flatten()
             .map(|why| format!("the task may be unsolvable with this student's seed: {why}"));
 
-        [copied, stopped, unfair].into_iter().flatten()
+        let renamed = self.earlier_name().map(|earlier| {
+            format!("its seed comes from the name “{earlier}”, which the student has corrected")
+        });
+
+        [copied, stopped, unfair, renamed].into_iter().flatten()
     }
 }

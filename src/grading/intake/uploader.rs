@@ -38,14 +38,43 @@ impl<'a> Uploader<'a> {
     }
 }
 
-/// Returns whether Sakai puts a file with this path and text into every student's folder, whatever they submit.
+/// Returns whether Sakai gives every student a file with this path and text, whatever they submit.
 pub(crate) fn is_sakai_boilerplate(path: &str, text: &str) -> bool {
     let mut parts = path.rsplit(SEPARATORS);
     let file = parts.next().unwrap_or_default();
-    let is_own = ["timestamp.txt", "comments.txt", "feedbackText.html"].contains(&file)
-        || file.ends_with("_submissionText.html") && text.trim().is_empty();
+    let is_in_own_folder = parts.next().and_then(sakai_name).is_some();
+    let own_name = file.split_once(")_").filter(|_| sakai_name(file).is_some()).map(|it| it.1);
 
-    is_own && parts.next().and_then(sakai_name).is_some()
+    own_name.or(is_in_own_folder.then_some(file)).is_some_and(|name| {
+        ["timestamp.txt", "comments.txt", "feedbackText.html"].contains(&name)
+            || name.ends_with("submissionText.html") && text.trim().is_empty()
+    })
+}
+
+/// Returns the paths of the overviews that a platform adds to a download with this upload.
+pub(crate) fn overview_paths(path: &str) -> Vec<String> {
+    let mut folder = String::new();
+    for part in path.split_inclusive(SEPARATORS) {
+        let name = part.trim_end_matches(SEPARATORS);
+        let files = match distinct_names(name).next().map(|it| it.platform) {
+            Some(Platform::Brightspace) => vec!["index.html".into()],
+            Some(Platform::Sakai) => vec!["grades.csv".into(), "grades.xls".into()],
+            _ => Vec::from_iter(blackboard_receipt(name)),
+        };
+        if !files.is_empty() {
+            return files.into_iter().map(|file| format!("{folder}{file}")).collect();
+        }
+        folder.push_str(part);
+    }
+    Vec::new()
+}
+
+/// Returns the name of the receipt for `HW1_aable_attempt_2027-01-05-10-30-00_work.txt`.
+fn blackboard_receipt(part: &str) -> Option<String> {
+    let (student, rest) = part.split_once("_attempt_")?;
+    let (time, _) = rest.split_once('_')?;
+    let is_time = time.split('-').filter(|it| is_number(it)).count() == 6;
+    is_time.then(|| format!("{student}_attempt_{time}.txt"))
 }
 
 /// Returns the uploaders in a path whose form only a platform produces, from the outside in.
@@ -59,15 +88,35 @@ fn brightspace_name(part: &str) -> Option<Uploader<'_>> {
     let fields: Vec<&str> = part.split(" - ").collect();
     let (number, assignment) = fields[0].trim().split_once('-')?;
 
-    let has_year = |date: &str| date.split(|c: char| !c.is_ascii_digit()).any(|it| it.len() == 4);
-    let name = fields[1..].windows(2).find(|pair| has_year(pair[1]))?[0].trim();
+    let name = fields[1..].windows(2).find(|pair| is_date_and_time(pair[1]))?[0].trim();
     let is_valid = is_number(number) && is_number(assignment) && !name.is_empty();
     is_valid.then_some(Uploader { platform: Platform::Brightspace, name, number })
 }
 
-/// Parses `Able, Ann(aable)`.
+/// Returns whether a text has a year, a day and a time of day, in the order and the language of any locale. The name
+/// of a term or a deadline has no time.
+fn is_date_and_time(text: &str) -> bool {
+    let numbers: Vec<&str> =
+        text.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty()).collect();
+    let is_year = |it: &&str| it.len() == 4 && it.starts_with("20");
+    let is_date = |date: &[&str]| {
+        let is_day = |it: &&str| it.len() <= 2;
+        date.iter().filter(|it| is_year(it)).count() == 1
+            && date.iter().any(is_day)
+            && date.iter().all(|it| is_year(it) || is_day(it))
+    };
+
+    match &numbers[..] {
+        [date @ .., time] if (3..=4).contains(&time.len()) => is_date(date),
+        [date @ .., _, minutes] => minutes.len() == 2 && is_date(date),
+        _ => false,
+    }
+}
+
+/// Parses `Able, Ann(aable)`. In a download without folders, `_` and the file's name follow.
 fn sakai_name(part: &str) -> Option<Uploader<'_>> {
-    let (name, number) = part.strip_suffix(')')?.rsplit_once('(')?;
+    let student = part.split_once(")_").map(|it| it.0).or(part.strip_suffix(')'))?;
+    let (name, number) = student.rsplit_once('(')?;
     let is_name = name.contains(", ") && !name.ends_with(' ') && !name.contains(char::is_numeric);
     let is_valid = is_name && !number.is_empty() && !number.contains(' ');
     is_valid.then_some(Uploader { platform: Platform::Sakai, name, number })

@@ -306,8 +306,7 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
         let opened = &lessons[kind];
         let full = full[kind];
 
-        // In the lesson with four goals, the deliberately failing `attempt` still reaches one goal.
-        let attempted = [0, full[1], u64::from(kind == 3), full[3], 0, full[5]];
+        let attempted = [0, full[1], 0, full[3], 0, full[5]];
         let name = format!("Learner {index:02}");
         let (text, counts, is_as_claimed) = match index {
             // Solved. Some texts were altered in transit.
@@ -332,13 +331,13 @@ fn write_class_submissions(folder: &Path) -> Vec<ExpectedRow> {
                 let none = [0, full[1], 0, full[3], 0, full[5]];
                 (opened.write_submission(&name, &Work::new()), Some(none), true)
             }
-            // Copied from an earlier submission for the same task.
+            // Copied from an earlier submission for the same task, with only the name changed.
             80..90 => {
                 let other = &texts[index - 80];
                 let of = format!("Learner {:02}", index - 80);
                 let by = expected[index - 80].counts;
                 expected[index - 80].equal_to.push(name.clone());
-                (other.replace(&of, &name), by, true)
+                (other.replace(&of, &name), by, false)
             }
             // Edited to claim more goals.
             90..95 => {

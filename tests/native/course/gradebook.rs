@@ -39,7 +39,7 @@ fn gradebook_lists_the_best_or_last_attempt_per_student() {
         graded_row("Zoë Müller", "7", "A", 4),
         graded_row("=Bo", "", "B", 1),
         graded_row("müller, zoë", "", "A", 2),
-        graded_row("Zoe M", "7", "B", 5),
+        graded_row("Zoe Muller", "7", "B", 5),
     ];
 
     let expected = |a| {

@@ -94,7 +94,7 @@ fn an_edited_answer_leaves_its_cell_empty_under_any_version() {
         "{remarks}"
     );
 
-    for version in ["0.1.0", "0.5.0", "0.6.0", "0.7.0", "9.0.0", "next"] {
+    for version in ["0.1.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "9.0.0", "next"] {
         let edited = case("edited-answer.txt").replace("0.6.1", version);
         let row = grade_by(&case("quiz.txt"), edited).remove(0);
         assert_eq!((row.points, row.replay_points), (None, Some(Fraction { got: 1, of: 1 })));

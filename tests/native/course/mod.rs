@@ -1,8 +1,11 @@
 //! Tests of `faultline-course` that need real labs.
 
+mod attempts;
 mod attribution;
 mod blocks;
 mod class_lists;
+mod downloads;
+mod editions;
 mod ending;
 mod goals;
 mod grade;
@@ -19,6 +22,7 @@ mod progress;
 mod properties;
 mod reasons;
 mod regrading;
+mod releases;
 mod search;
 mod store;
 mod submit;
