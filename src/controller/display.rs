@@ -4,7 +4,7 @@ use faultline_play::analysis::compare::{Request, Runs};
 use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer, suggested_actions};
 use faultline_play::explain::names::words::format_clock;
 use faultline_play::explain::press::Presses;
-use faultline_play::explain::walk::{Moment, Moments, Source};
+use faultline_play::explain::walk::{Moment, Moments, SentenceKey, Source};
 use faultline_play::{RunId, Session};
 use faultline_sim::{Condition, Scene, StepIndex, tr};
 
@@ -87,6 +87,11 @@ impl RunDisplay {
     pub(crate) fn show_moment(&mut self, session: &Session, moment: Option<Moment>) {
         self.first_untold = session.position();
         self.moment = moment.map(|it| (session.run_id(), session.position(), it));
+    }
+
+    /// Replaces the sentence of a story's stop with the run's own headline.
+    pub(crate) fn put_story_aside(&mut self) {
+        self.moment.take_if(|(.., it)| matches!(it.key, SentenceKey::Stop(_)));
     }
 
     /// Returns the moment whose sentence is the headline, if a move has stopped at one.

@@ -35,7 +35,7 @@ impl Controller {
         let session = self.session(side);
         let at = self.playhead(side);
         let stop = match at.sentence {
-            Some(SentenceKey::Stop(number)) => Some(number),
+            Some(SentenceKey::Stop(number)) if !self.is_exploring() => Some(number),
             _ => None,
         };
 
@@ -44,6 +44,7 @@ impl Controller {
             None => Link {
                 at: Some(at),
                 story: self.story_with_bar().map(StoryProgress::address),
+                is_explored: self.is_exploring(),
                 ..Link::of_run(session, self.scenario_id)
             },
         }

@@ -40,6 +40,8 @@ pub struct LabRequest {
     pub setup: Setup,
     /// Whether and where the story begins.
     pub story: StoryRequest,
+    /// Whether *Explore* has put the story aside.
+    pub is_explored: bool,
     /// The scenario's id.
     pub scenario: Option<&'static str>,
     /// The script to follow: the actions in the URL, or the scenario's script if the URL has no actions.
@@ -84,6 +86,7 @@ impl LabRequest {
                 None if is_bare => StoryRequest::Begin,
                 None => StoryRequest::None,
             },
+            is_explored: link.is_explored,
             script: script.map(Shared::new),
             setup: link.setup,
             scenario: link.scenario,

@@ -26,8 +26,6 @@ const WORD_MS: f64 = 250.0;
 /// The learner's choices that outlast a visit.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Preferences {
-    /// Whether the learner last chose *Explore*. That outlasts a reload of their run, but not a link to a lab.
-    pub explores: bool,
     /// Whether the learner has selected something, which the hint invites them to do.
     pub has_seen_hint: bool,
 }
@@ -37,6 +35,8 @@ pub struct StoryState {
     progress: Option<StoryProgress>,
     /// Whether the story has its own bar. In frames and links to other runs, it is only the dock's first button.
     has_bar: bool,
+    /// Whether the learner has chosen *Explore*. The story then waits at its stop.
+    explores: bool,
     shows_hint: bool,
     /// Whether the hint was still to be shown when the lab opened.
     is_first_visit: bool,
@@ -46,22 +46,24 @@ pub struct StoryState {
 impl StoryState {
     /// Finds the story's position for a URL. If that names only a stop, the session goes there.
     pub fn new(
-        LabRequest { story: request, position, .. }: &LabRequest,
+        LabRequest { story: request, is_explored, position, .. }: &LabRequest,
         session: &mut Session,
         host: Option<&dyn Host>,
-        mut preferences: Preferences,
+        preferences: Preferences,
     ) -> StoryState {
         let request = *request;
         // A frame with a fixed setup has no story, unless the URL asks for a stop.
         let is_offered = matches!(request, StoryRequest::BeginAt(_))
             || host.is_none_or(|host| host.options().offers_setup);
 
-        preferences.explores &= !request.is_bare();
         let progress = match request {
             StoryRequest::BeginAt(stop @ 1..) => open_at(stop, session),
             StoryRequest::Resume(address) if host.is_none() => {
                 let has_time = position.as_ref().is_some_and(|it| it.time.is_some());
-                let progress = StoryProgress::resume(address, session);
+                let mut progress = StoryProgress::resume(address, session);
+                if let Some(progress) = progress.as_mut().filter(|_| !is_explored) {
+                    progress.follow(session);
+                }
                 if let Some(progress) = progress.as_ref().filter(|_| !has_time) {
                     progress.restore_clock(session);
                 }
@@ -78,6 +80,7 @@ impl StoryState {
         StoryState {
             has_bar: progress.is_some() && request != StoryRequest::None && host.is_none(),
             progress,
+            explores: *is_explored,
             shows_hint,
             is_first_visit: shows_hint,
             preferences,
@@ -93,13 +96,14 @@ impl StoryState {
     }
 
     fn is_explored(&self) -> bool {
-        self.has_bar && self.preferences.explores
+        self.has_bar && self.explores
     }
 }
 
 fn open_at(stop: usize, session: &mut Session) -> Option<StoryProgress> {
     let mut progress = StoryProgress::resume(StoryAddress::Stop(stop), session)?;
     progress.return_to(stop, session).ok()?;
+    progress.follow(session);
     Some(progress)
 }
 
@@ -138,6 +142,11 @@ impl Controller {
             hold_ms,
             shows_hint: self.story.shows_hint,
         })
+    }
+
+    /// Returns whether *Explore* has put the story aside.
+    pub fn is_exploring(&self) -> bool {
+        self.story.is_explored() && self.runs.has_single_side()
     }
 
     /// Returns whether *Explore* shows the hint. It stays for the whole visit, so that the picture does not move.
@@ -225,12 +234,13 @@ impl Controller {
                 if explores && position == 0 && self.followed_story().is_some() {
                     self.open_playground();
                 }
-                self.story.preferences.explores = explores;
+                self.story.explores = explores;
                 self.story.preferences.has_seen_hint |= self.story.is_first_visit;
                 self.effects.push(Effect::Remember(self.story.preferences));
 
                 if explores {
                     self.stop_playing_story();
+                    self.displays[0].put_story_aside();
                     self.effects.push(Effect::Focus(FocusTarget::FirstAction));
                 } else {
                     self.handle_story(StoryMsg::ReturnTo(position));
@@ -263,6 +273,9 @@ impl Controller {
 
     /// Lets the story notice where the run is. At a stop, it shows that stop's sentence.
     pub(crate) fn follow_story(&mut self) {
+        if self.story.is_explored() {
+            return;
+        }
         let (Some(progress), Some(session)) =
             (&mut self.story.progress, self.runs.single_session())
         else {
@@ -410,7 +423,7 @@ impl Controller {
         self.travel(vec![self.runs.clock()], Purpose::Story { plays_on: false }, Vec::new());
     }
 
-    /// Lets the story change the session, and returns whether that succeeded.
+    /// Lets the story change the session, which ends exploring. Returns whether that succeeded.
     fn change_story(
         &mut self,
         go: impl FnOnce(&mut StoryProgress, &mut Session) -> Result<(), String>,
@@ -419,6 +432,7 @@ impl Controller {
         let session = self.runs.session(0);
         let before = (session.run_id(), session.inputs().len());
         let result = go(progress, session);
+        self.story.explores = false;
 
         let after = (session.run_id(), session.inputs().len());
         if before.0 != after.0 {

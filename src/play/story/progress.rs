@@ -115,7 +115,8 @@ impl StoryProgress {
 
     /// Plays the story again as far as an address says. `shown` is the run of the same URL.
     ///
-    /// An address with presses names none of its stops, so the story begins at its opening.
+    /// An address with presses names none of its stops, so the story begins at its opening. Call
+    /// [`follow`](StoryProgress::follow) afterwards, unless the story waits at its stop.
     pub fn resume(address: StoryAddress, shown: &Session) -> Option<StoryProgress> {
         let seed = if let StoryAddress::Stop(1..) = address { 1 } else { shown.setup().seed };
         let mut session = Story::opening(shown.lab(), seed).ok()?;
@@ -133,7 +134,6 @@ impl StoryProgress {
 
         progress.current = number.min(progress.stops.len() - 1);
         progress.reached = progress.current.saturating_sub(progress.is_shown(shown).into());
-        progress.follow(shown);
         Some(progress)
     }
 

@@ -30,14 +30,11 @@ fn summary(player: &Player) -> Vec<(Time, String, String)> {
     (0..controller.runs().sides().len()).map(of_side).collect()
 }
 
-/// Returns each run's scene, and a comparison's table. A link into a story hides the parts that its stop has not introduced,
-/// even if its sender was exploring.
+/// Returns each run's scene, and a comparison's table.
 fn numbers(player: &Player) -> (Vec<Scene>, Vec<Figure>) {
     let controller = &player.controller;
     let sides = 0..controller.runs().sides().len();
-    let mut scenes: Vec<Scene> =
-        sides.map(|side| Scene::clone(&controller.display(side).scene)).collect();
-    scenes.iter_mut().for_each(|scene| scene.hidden_parts.clear());
+    let scenes = sides.map(|side| Scene::clone(&controller.display(side).scene)).collect();
     (scenes, controller.comparison().map(|it| it.metrics.clone()).unwrap_or_default())
 }
 
@@ -271,9 +268,10 @@ fn a_block_opens_the_moment_of_its_link() {
 fn each_slide_links_to_its_time_and_sentence() {
     let url_of = |route: &str| Some(route.to_string());
     let mut pages = deck::of_story(find("bully").unwrap(), &url_of).unwrap();
+    assert_eq!(pages.remove(0).url.unwrap(), "/lab/bully?stop=0");
     for lines in ["1s crash n5\n3s stop", "1s crash n5\n1.3s say Nobody knows.\n2s stop"] {
         let script = format!("lab bully seed=1\n{lines}").parse().unwrap();
-        pages.extend(deck::of_run(&script, &url_of).unwrap());
+        pages.extend(deck::of_run(&script, &url_of).unwrap().split_off(1));
     }
 
     for page in pages {

@@ -261,3 +261,17 @@ fn a_main_action_plays_on_except_with_reduced_motion() {
     player.send(Edit::ApplyMainAction(vec![Input::Restart(first_leader)]));
     assert!(player.is_playing());
 }
+
+#[test]
+fn the_story_waits_at_its_stop_whatever_is_done_in_explore() {
+    let mut player = Player::open("/lab/raft?stop=7", STILL);
+    let told = sentence(&player);
+    player.send(StoryMsg::Explore(true));
+    (0..5).for_each(|_| player.send(Edit::Undo));
+
+    for mut player in [player.reload(), player] {
+        assert!(player.controller.is_exploring());
+        player.send(StoryMsg::Explore(false));
+        assert_eq!((position(&player), sentence(&player)), (7, told.clone()));
+    }
+}

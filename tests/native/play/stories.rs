@@ -78,6 +78,7 @@ fn the_stops_survive_any_exploring_and_a_reload() {
                 assert_eq!(next(&mut progress, &mut session).as_ref(), Some(stop), "{id} {seed}");
                 if rng.below(2) == 0 {
                     progress = StoryProgress::resume(progress.address(), &session).unwrap();
+                    progress.follow(&session);
                     assert_eq!(progress.position(), number, "{id} {seed}");
                 }
 

@@ -8,8 +8,8 @@
 //! holds the script's lines, separated by `~`, with short codes for common actions. If `f=` would be long, it is
 //! replaced by `z=`, which holds the same lines in compressed form. `d=` is the digest of the recorded run. It reveals
 //! whether a later change to the lab's rules has made the link play a different run. `at=` is the [`Playhead`] at which
-//! the page opens, and `stop=` or `presses=` the position in the lab's story. `own=` lists the actions that were the
-//! learner's. `theme`, `speed` and `view` control the display.
+//! the page opens, and `stop=` or `presses=` the position in the lab's story, which `explore=1` puts aside. `own=`
+//! lists the actions that were the learner's. `theme`, `speed` and `view` control the display.
 //!
 //! Parsing never fails: each invalid part is skipped with a notice, and the rest is played. All but the shortest links
 //! are enclosed in two [markers](seal), so that truncation is detected.
@@ -87,6 +87,8 @@ pub struct Link {
     pub at: Option<Playhead>,
     /// The position in the lab's story.
     pub story: Option<StoryAddress>,
+    /// Whether *Explore* has put the story aside, so that nothing is hidden.
+    pub is_explored: bool,
     /// The actions that [were the learner's](Session::own_actions), and stay so after a reload.
     pub own_actions: Vec<RangeInclusive<usize>>,
     /// Display options.
@@ -139,6 +141,7 @@ impl Link {
             digest: None,
             at: None,
             story: None,
+            is_explored: false,
             own_actions: Vec::new(),
             look: Look::default(),
         }
@@ -300,6 +303,7 @@ impl Link {
         if let Some((name, value)) = self.story.map(StoryAddress::param) {
             add(name, Some(value));
         }
+        add("explore", self.is_explored.then(|| "1".into()));
         add("theme", self.look.theme.clone());
         add("speed", self.look.speed.map(|speed| speed.to_script()));
         add("view", self.look.view.clone());
@@ -409,6 +413,7 @@ impl Reading {
                 let why = tr!("the story's stop must be a number, such as `stop=3`");
                 link.story = Some(StoryAddress::read(name, value).ok_or(why)?);
             }
+            "explore" if lab.param(name).is_none() => link.is_explored = value != "0",
             // Without a valid list, the actions are the script's, which gives the same run.
             "own" if lab.param(name).is_none() => {
                 link.own_actions = read_ranges(value).unwrap_or_default();
