@@ -1,15 +1,16 @@
-//! A deck: one page for each stop of a story or a run, with the title and the link as text beside the picture.
+//! A deck: an opening page, and one for each stop of a story or a run, with the title and the link as text beside the picture.
 
 use faultline_kit::Lab;
 use faultline_play::Script;
 use faultline_play::explain::names::words::{describe_node, format_clock};
 use faultline_play::explain::walk::SentenceKey;
 use faultline_play::share::link::{Link, Playhead};
-use faultline_sim::language::join_sentences;
+use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::tr;
 
 use super::{
-    PICTURES_MAX, Slide, caption_series, has_captions, image, moment_series, story_series,
+    PICTURES_MAX, Slide, caption_series, first_slide, has_captions, image, moment_series,
+    story_opening, story_series,
 };
 use crate::logs::{Logs, describe_row};
 
@@ -36,14 +37,17 @@ pub struct Page {
 /// Returns the URL of a route, or `None` if Faultline has no address that others can open.
 pub type UrlOf<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// Returns a page for each stop of a lab's story.
+/// Returns the opening, and a page for each stop of a lab's story.
 pub fn of_story(lab: &'static Lab, url_of: UrlOf) -> Result<Vec<Page>, String> {
     let slides = story_series(lab)?;
     let url = |stop| url_of(&Link::of_stop(lab, stop).share_route());
-    Ok((1..).zip(&slides).map(|(stop, slide)| Page::new(slide, url(stop))).collect())
+    let opening = Page::opening(lab, story_opening(lab)?, url(0));
+
+    let stops = (1..).zip(&slides).map(|(stop, slide)| Page::new(slide, url(stop)));
+    Ok([opening].into_iter().chain(stops).collect())
 }
 
-/// Returns a page for each caption of a run. Without captions, it has a page for each moment of its walk.
+/// Returns the opening, and a page for each caption of a run. Without captions, it has a page for each moment of its walk.
 pub fn of_run(script: &Script, url_of: UrlOf) -> Result<Vec<Page>, String> {
     let series = if has_captions(script) { caption_series(script) } else { moment_series(script) };
     let (slides, count) = series.map_err(|why| why.to_string())?;
@@ -66,7 +70,12 @@ pub fn of_run(script: &Script, url_of: UrlOf) -> Result<Vec<Page>, String> {
         };
         url_of(&Link { at: Some(at), ..Link::of_script(script, None) }.share_route())
     };
-    Ok(slides.iter().map(|slide| Page::new(slide, url(slide))).collect())
+    let first = first_slide(script).map_err(|why| why.to_string())?;
+    let first_url = url_of(&Link::of_script(script, Some(0)).share_route());
+    let opening = Page::opening(script.setup.lab(), first, first_url);
+
+    let stops = slides.iter().map(|slide| Page::new(slide, url(slide)));
+    Ok([opening].into_iter().chain(stops).collect())
 }
 
 /// Returns the text of each page's link.
@@ -75,6 +84,17 @@ pub fn link_text() -> &'static str {
 }
 
 impl Page {
+    /// Returns the first page, whose title names the lab before the slide's caption, if it has one.
+    fn opening(lab: &Lab, mut slide: Slide, url: Option<String>) -> Page {
+        let name = translate(lab.title);
+        slide.script_caption = if slide.script_caption.is_empty() {
+            name.into()
+        } else {
+            tr!("{label}: {value}", label = name, value = slide.script_caption)
+        };
+        Page::new(&slide, url)
+    }
+
     fn new(slide: &Slide, url: Option<String>) -> Page {
         let (title, _) = slide.sentences();
         let description = describe(slide);

@@ -20,6 +20,7 @@ use faultline_play::script::Action;
 use faultline_play::story::Story;
 use faultline_play::{Limits, REPLAY_MAX, Script, ScriptError, Session, watch_script};
 use faultline_sim::language::markup::AuthorText;
+use faultline_sim::language::translate;
 use faultline_sim::{Scene, Span, Step, StepIndex, Time};
 
 pub use image::stage_elements;
@@ -232,6 +233,17 @@ pub fn story_series(lab: &'static Lab) -> Result<Vec<Slide>, String> {
         slides.push(slide);
     })?;
     Ok(slides)
+}
+
+/// Captures the opening of a lab's story, with the problem that it poses.
+fn story_opening(lab: &'static Lab) -> Result<Slide, String> {
+    let mut session = Story::opening(lab, 1)?;
+    let story = Story::of(&session);
+    let script_caption = AuthorText::new(translate(story.problem)).to_plain();
+
+    let mut slide = Slide { script_caption, ..Slide::now(&mut session) };
+    slide.scene.hidden_parts = story.hidden_at(0);
+    Ok(slide)
 }
 
 /// Returns whether a script has a `say` line.

@@ -169,7 +169,7 @@ fn a_deck_with_too_many_slides_is_refused() {
         |captions| parse_script(&format!("lab bully\n{}", "+1ms say Look.\n".repeat(captions)));
     assert_eq!(
         deck::of_run(&run(PICTURES_MAX), &|route| Some(route.into())).unwrap().len(),
-        PICTURES_MAX
+        1 + PICTURES_MAX
     );
 
     let refusal = deck::of_run(&run(PICTURES_MAX + 1), &|route| Some(route.into())).unwrap_err();
