@@ -52,7 +52,12 @@ pub struct GesturesProps {
 #[component]
 pub fn Gestures(props: &GesturesProps) -> Html {
     let overlay = use_node_ref();
-    let state = use_mut_ref(|| State { props: props.clone(), drag: None, layer: MarkLayer::new() });
+    let state = use_mut_ref(|| State {
+        props: props.clone(),
+        drag: None,
+        is_pen: false,
+        layer: MarkLayer::new(),
+    });
     // The run may move on during a drag.
     state.borrow_mut().props = props.clone();
     state.borrow_mut().show();
@@ -83,6 +88,8 @@ pub fn Gestures(props: &GesturesProps) -> Html {
 struct State {
     props: GesturesProps,
     drag: Option<Drag>,
+    /// Whether the latest press was a pen's.
+    is_pen: bool,
     layer: MarkLayer,
 }
 
@@ -112,6 +119,15 @@ fn listen(overlay: &Element, state: &Rc<RefCell<State>>) -> Option<Vec<EventList
     };
     let mut listeners =
         Vec::from(["pointerdown", "pointermove", "pointerup", "pointercancel"].map(on_pointer));
+
+    // `touch-action` cannot tell a pen from a finger, and would let both scroll.
+    let pen_state = state.clone();
+    let options = EventListenerOptions::enable_prevent_default();
+    listeners.push(EventListener::new_with_options(&stage, "touchmove", options, move |event| {
+        if pen_state.borrow().is_pen {
+            event.prevent_default();
+        }
+    }));
 
     let state = state.clone();
     let options = EventListenerOptions::run_in_capture_phase();
@@ -146,7 +162,10 @@ impl State {
 
         let mut gesture = None;
         match kind {
-            "pointerdown" => self.drag = self.begin(event, self.position(event, overlay)),
+            "pointerdown" => {
+                self.is_pen = event.pointer_type() == "pen";
+                self.drag = self.begin(event, self.position(event, overlay));
+            }
             "pointermove" if event.buttons() != 0 => {
                 let at = self.position(event, overlay);
                 let path = &mut self.drag.as_mut()?.path;
@@ -170,7 +189,7 @@ impl State {
     }
 
     fn begin(&self, event: &PointerEvent, at: Point) -> Option<Drag> {
-        let may_draw = event.pointer_type() == "mouse" || self.props.hands.is_armed;
+        let may_draw = event.pointer_type() != "touch" || self.props.hands.is_armed;
         let picked = self.props.board.node_at(at);
         // In a design, dragging a part connects it to another.
         let is_wiring = picked.is_some() && self.props.lab.designer.is_some();

@@ -67,7 +67,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
     let unit = browser::drawing_scale();
     let scale = unit * zoom;
     let sheet = format!(
-        "width:{}px;height:{}px;--scale:{}",
+        "--width:{}px;--height:{}px;--scale:{}",
         decimal(*width, 0),
         decimal(*height, 0),
         decimal(scale, 3)
@@ -105,7 +105,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
             ~style={high}
             {onclick}
         >
-            <div class="parts-sheet" ~style={sheet}>
+            <div class="parts-frame" ~style={sheet}><div class="parts-sheet">
             <svg class="parts-picture" width={size.0.clone()} height={size.1.clone()}
                 viewBox={format!("0 0 {} {}", size.0, size.1)} aria-hidden="true">
                 { Html::VRef(props.marks.clone().into()) }
@@ -131,7 +131,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 <Gestures lab={props.lab} scene={props.scene.clone()} board={Board::of(&props.picture)} {hands}
                     dispatch={props.dispatch.clone()} />
             }
-            </div>
+            </div></div>
         </div>
     }
 }

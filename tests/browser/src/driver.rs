@@ -17,6 +17,8 @@ use std::thread;
 pub enum Browser {
     /// Chromium or Chrome, the default. Only this browser supports DevTools commands.
     Chromium,
+    /// Chromium with the CSS `zoom` of its versions before 128, and of Safari before 26.4.
+    ChromiumWithOldZoom,
     /// Firefox. It has no DevTools commands (`Page::send_cdp_command` and its callers), and reports console errors from scripts but
     /// not from the network.
     Firefox,
@@ -24,6 +26,15 @@ pub enum Browser {
     /// storage is always allowed.
     WebKit,
 }
+
+impl Browser {
+    pub(crate) fn is_chromium(self) -> bool {
+        matches!(self, Browser::Chromium | Browser::ChromiumWithOldZoom)
+    }
+}
+
+/// A name that Chromium resolves to this computer. The page takes it for a website, and so gives out its address.
+pub(crate) const WEBSITE_HOST: &str = "faultline.test";
 
 /// Whether pages may store data in cookies, `localStorage` and databases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +87,9 @@ impl Driver {
     /// error.
     fn try_start(browser: Browser) -> Result<Self, Vec<String>> {
         let (program, arguments): (_, &[&str]) = match browser {
-            Browser::Chromium => (browsers::find_chromedriver(), &["--port=0"]),
+            Browser::Chromium | Browser::ChromiumWithOldZoom => {
+                (browsers::find_chromedriver(), &["--port=0"])
+            }
             Browser::Firefox => (browsers::find_geckodriver(), &["--port=0", "--websocket-port=0"]),
             Browser::WebKit => return Self::try_start_webkit(),
         };
@@ -165,7 +178,11 @@ impl Driver {
     /// minute to start, as can happen on a slow disk.
     pub async fn start_browser(&self, storage: StoragePolicy) -> Client {
         let wanted = match self.browser {
-            Browser::Chromium => chromium_capabilities(storage),
+            Browser::Chromium => chromium_capabilities(storage, &[]),
+            Browser::ChromiumWithOldZoom => chromium_capabilities(
+                storage,
+                &["--disable-blink-features=StandardizedBrowserZoom"],
+            ),
             Browser::Firefox => firefox_capabilities(storage),
             Browser::WebKit => json!({}),
         };
@@ -231,7 +248,7 @@ fn is_snap(browser: &Path, driver: Option<PathBuf>) -> bool {
     browser.starts_with("/snap") || driver.is_some_and(|driver| driver.starts_with("/snap"))
 }
 
-fn chromium_capabilities(storage: StoragePolicy) -> Value {
+fn chromium_capabilities(storage: StoragePolicy, more_arguments: &[&str]) -> Value {
     let mut arguments = vec![
         "--no-sandbox",
         "--disable-gpu",
@@ -251,7 +268,11 @@ fn chromium_capabilities(storage: StoragePolicy) -> Value {
         "--in-process-gpu",
         "--enable-features=NetworkServiceInProcess2",
         "--window-size=1280,900",
+        "--no-proxy-server",
     ];
+    let resolver_rule = format!("--host-resolver-rules=MAP {WEBSITE_HOST} 127.0.0.1");
+    arguments.push(&resolver_rule);
+    arguments.extend(more_arguments);
 
     if is_headless() {
         arguments.push("--headless=new");

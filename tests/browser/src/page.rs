@@ -1,7 +1,7 @@
 //! A browser page, with methods for user input and for inspecting the result.
 
 use crate::controls::{self, Control, ElementHandle};
-use crate::driver::{Browser, StoragePolicy};
+use crate::driver::{Browser, StoragePolicy, WEBSITE_HOST};
 use crate::pool::{BrowserInstance, SessionCommand};
 use crate::{base_url, keys, repo_root};
 use fantoccini::Client;
@@ -42,6 +42,8 @@ pub struct Page {
     browser: Browser,
     /// Whether the mouse's left button is down.
     is_mouse_down: Cell<bool>,
+    /// The name under which [`Page::goto`] reaches the server.
+    host: &'static str,
 }
 
 /// Startup and navigation.
@@ -49,6 +51,15 @@ impl Page {
     /// Opens a route (`"#/lab/raft"`; `""` is the catalogue) in a new browser and waits until it has loaded.
     pub fn open(route: &str) -> Self {
         let page = Self::blank();
+        page.goto(route);
+        page
+    }
+
+    /// Like [`Page::open`], under a name that is not this computer's. The page then has links for learners and QR codes,
+    /// but is no secure context.
+    pub fn open_on_website(route: &str) -> Self {
+        let mut page = Self::blank();
+        page.host = WEBSITE_HOST;
         page.goto(route);
         page
     }
@@ -69,6 +80,7 @@ impl Page {
             errors_were_checked: Cell::new(false),
             browser,
             is_mouse_down: Cell::new(false),
+            host: "127.0.0.1",
         };
 
         page.set_timeout(DEFAULT_TIMEOUT);
@@ -79,11 +91,11 @@ impl Page {
     /// copy, which would download the whole site during every long test.
     pub fn goto(&self, route: &str) {
         // On a busy machine, the copy begins before a script can be run from outside. Only Chromium runs one earlier.
-        let early_script = (self.browser == Browser::Chromium).then(|| {
+        let early_script = self.browser.is_chromium().then(|| {
             let script = json!({ "source": NO_OFFLINE_COPY_JS });
             self.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", script)
         });
-        self.goto_url(&format!("{}{route}", base_url()));
+        self.goto_url(&format!("{}{route}", base_url().replace("127.0.0.1", self.host)));
         if let Some(id) = early_script {
             self.send_cdp_command("Page.removeScriptToEvaluateOnNewDocument", id);
         }
@@ -191,6 +203,25 @@ impl Page {
         self.wait_until_settled();
     }
 
+    /// Drags files or folders from the disk onto the centre of an element, as a user does from a file manager.
+    pub fn drop_files(&self, css: &str, paths: &[&Path]) {
+        let element = format!("document.querySelector({})", json!(css));
+        self.wait_until(css, &element);
+        self.eval(&format!("{element}.scrollIntoView({{ block: 'center' }})"));
+
+        let (x, y) = self.centre_of(&element);
+        let data = json!({ "items": [], "files": paths, "dragOperationsMask": 1 });
+        for kind in ["dragEnter", "dragOver", "drop"] {
+            let event = json!({ "type": kind, "x": x, "y": y, "data": data });
+            self.send_cdp_command("Input.dispatchDragEvent", event);
+        }
+    }
+
+    /// Chooses a file from the disk in the input with this name.
+    pub fn choose_file(&self, name: &str, path: &Path) {
+        self.with_element(name, |input| self.block_on(input.send_keys(&path.to_string_lossy())));
+    }
+
     /// Presses a key or chord on the focused element: `"k"`, `"Space"`, `"Shift+Tab"`. Keys have their
     /// `KeyboardEvent.key` names.
     pub fn press_key(&self, chord: &str) {
@@ -266,7 +297,7 @@ impl Page {
     /// Returns all controls, in document order.
     pub fn controls(&self) -> Vec<Control> {
         match self.browser {
-            Browser::Chromium => controls::parse_controls(
+            Browser::Chromium | Browser::ChromiumWithOldZoom => controls::parse_controls(
                 &self.send_cdp_command("Accessibility.getFullAXTree", json!({})),
             ),
             Browser::Firefox | Browser::WebKit => self.computed_controls(),
@@ -540,7 +571,7 @@ impl Page {
 
     /// Collects the console errors logged since the last read.
     fn read_console(&self) -> Result<(), CmdError> {
-        if self.browser != Browser::Chromium {
+        if !self.browser.is_chromium() {
             self.logged_errors.borrow_mut().extend(self.instance.driver.take_console_errors());
             return Ok(());
         }

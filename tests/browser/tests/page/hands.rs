@@ -1,6 +1,6 @@
 //! Strokes and verbs, with real pointer and touch events at the nodes' coordinates.
 
-use browser::Page;
+use browser::{Browser, Page, StoragePolicy};
 use serde_json::json;
 
 type Point = (f64, f64);
@@ -152,4 +152,43 @@ fn a_long_headline_leaves_the_verbs_above_a_phones_timeline() {
            - document.querySelector('.timeline').getBoundingClientRect().top",
     );
     assert!(covered.as_f64().is_some_and(|pixels| pixels < 2.0), "{covered}");
+}
+
+/// Returns the centre of a node as a pointer finds it. Under the old `zoom`, an element reports another position.
+fn visible_centre(page: &Page, node: &str) -> Point {
+    page.wait_until(node, &format!("document.querySelector('[data-node={node}]')"));
+    page.wait_for_next_frame();
+    let at = page.eval(&format!(
+        "(() => {{ const hits = []; \
+           for (let x = 0; x < innerWidth; x += 12) for (let y = 0; y < innerHeight; y += 12) \
+             if (document.elementFromPoint(x, y)?.dataset.node === '{node}') hits.push([x, y]); \
+           return [0, 1].map((axis) => hits.reduce((sum, it) => sum + it[axis], 0) / hits.length); }})()"
+    ));
+    (at[0].as_f64().expect("the node is visible"), at[1].as_f64().expect("the node is visible"))
+}
+
+#[test]
+fn a_mouse_and_a_pen_split_where_they_draw_under_the_old_zoom() {
+    let page = Page::blank_in(Browser::ChromiumWithOldZoom, StoragePolicy::Allowed);
+    page.set_viewport_size(1366, 768);
+
+    for pointer in ["mouse", "pen"] {
+        page.goto("#/about");
+        page.goto("#/lab/bully?seed=1&t=2000&theme=projector");
+        let [(left, y), (right, _)] = ["n2", "n3"].map(|it| visible_centre(&page, it));
+        let x = (left + right) / 2.0;
+
+        for (kind, by) in
+            [("Pressed", -130.0), ("Moved", 0.0), ("Moved", 130.0), ("Released", 130.0)]
+        {
+            let event = json!({
+                "type": format!("mouse{kind}"), "x": x, "y": y + by, "pointerType": pointer,
+                "button": "left", "buttons": i32::from(kind != "Released"), "clickCount": 1
+            });
+            page.send_cdp_command("Input.dispatchMouseEvent", event);
+        }
+        page.wait_for_action("partition");
+        let split = page.timeline_actions().remove(0);
+        assert!(split.contains("n1 n2") && split.contains("n3 n4 n5"), "{pointer}: {split}");
+    }
 }
