@@ -57,7 +57,7 @@ export function showLoadError(error) {
 
 /** Warns if the browser lacks features that the page needs. The page still starts, because much of it may work. */
 export function warnIfBrowserIsOld() {
-  const needed = ["selector(:has(a))", "color: color-mix(in srgb, red, blue)", "grid-template-rows: subgrid", "zoom: 2"];
+  const needed = ["selector(:has(a))", "color: color-mix(in srgb, red, blue)", "grid-template-rows: subgrid"];
   // A course package needs `keepalive` to send its result while the window closes.
   if (needed.every((feature) => CSS.supports(feature)) && "keepalive" in Request.prototype) return;
   const close = element("button", "Close");

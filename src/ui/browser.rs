@@ -3,6 +3,7 @@
 //! The browser may deny some calls, such as storage in a third-party frame or the clipboard without permission. The
 //! page then continues without the feature.
 
+use std::net::IpAddr;
 use std::pin::pin;
 use std::task::{Context, Waker};
 
@@ -92,25 +93,44 @@ pub fn reload() {
     let _ = window().location().reload();
 }
 
-/// Resolves a relative URL such as `#/lab/raft` to an address that can be given to other people.
+/// Resolves a relative URL such as `#/lab/raft` to an address that the user can copy. It may work only on this computer.
 ///
 /// A page that was opened from a disk has none: its path is useless elsewhere, and usually contains the user's name.
-pub fn public_url(relative: &str) -> Result<String, NoPublicUrl> {
+pub fn page_url(relative: &str) -> Result<String, NoPublicUrl> {
     let page = window().location().href().unwrap_or_default();
-    let url = web_sys::Url::new_with_base(relative, &page).map_err(|_| NoPublicUrl)?;
-    if url.protocol() == "file:" { Err(NoPublicUrl) } else { Ok(url.href()) }
+    let url = web_sys::Url::new_with_base(relative, &page).map_err(|_| NoPublicUrl::File)?;
+    if url.protocol() == "file:" { Err(NoPublicUrl::File) } else { Ok(url.href()) }
+}
+
+/// Like [`page_url`], for an address that is handed to other people: in a task's link, a QR code, a deck or a printout.
+pub fn public_url(relative: &str) -> Result<String, NoPublicUrl> {
+    let url = page_url(relative)?;
+    let host = window().location().hostname().unwrap_or_default();
+    let is_loopback = match host.trim_matches(['[', ']']).parse::<IpAddr>() {
+        Ok(address) => address.is_loopback() || address.is_unspecified(),
+        Err(_) => host == "localhost" || host.ends_with(".localhost"),
+    };
+    if is_loopback { Err(NoPublicUrl::Loopback) } else { Ok(url) }
 }
 
 /// The reason why there is no [`public_url`].
 #[derive(Clone, Copy, PartialEq)]
-pub struct NoPublicUrl;
+pub enum NoPublicUrl {
+    File,
+    Loopback,
+}
 
 impl NoPublicUrl {
     /// Returns the explanation for the user, with what to do instead.
     pub fn advice(self) -> &'static str {
-        tr!(
-            "Faultline is open from a file on this computer, so it has no address that others can open. Share a file instead, or open Faultline from a website."
-        )
+        match self {
+            NoPublicUrl::File => tr!(
+                "Faultline is open from a file on this computer, so it has no address that others can open. Share a file instead, or open Faultline from a website."
+            ),
+            NoPublicUrl::Loopback => tr!(
+                "Faultline is served only to this computer, so others cannot open its address. Share a file instead, or open Faultline from a website."
+            ),
+        }
     }
 }
 
@@ -524,12 +544,6 @@ pub fn try_storage_set(name: &str, value: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(name, value).is_ok())
 }
 
-/// Returns the keys in local storage.
-pub fn storage_keys() -> Vec<String> {
-    let Some(storage) = storage() else { return Vec::new() };
-    (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).collect()
-}
-
 /// Removes a value from local storage.
 pub fn storage_remove(name: &str) {
     if let Some(storage) = storage() {
@@ -537,7 +551,7 @@ pub fn storage_remove(name: &str) {
     }
 }
 
-/// Returns local storage, or `None` in a frame: embedded pages never read or write local storage.
+/// Returns local storage, or `None` in a frame: an embedded page has no preferences.
 fn storage() -> Option<web_sys::Storage> {
     if is_in_frame() { None } else { window().local_storage().ok().flatten() }
 }

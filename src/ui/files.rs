@@ -5,11 +5,12 @@ use std::borrow::Cow;
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{
-    Blob, DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry,
-    FileSystemFileEntry,
+    Blob, DragEvent, Event, File, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
+    HtmlInputElement,
 };
+use yew::{Callback, TargetCast};
 
 use faultline_sim::language::translate;
 use faultline_sim::tr;
@@ -88,54 +89,101 @@ pub fn download_text(name: &str, mime: &str, text: &str) {
 
 // ---- multiple files ----
 
-/// Returns the chosen files. Each is paired with its relative path if a folder was chosen, and otherwise with its name.
-pub fn selected_files(files: &FileList) -> Vec<(String, File)> {
-    let path = |file: &File| {
-        let path = js_sys::Reflect::get(file, &"webkitRelativePath".into()).ok();
+/// A file that the user has chosen or dropped.
+pub struct ChosenFile {
+    /// The path from the chosen folder, or else the file's name.
+    pub path: String,
+    /// `None` if the browser has refused the file or its folder.
+    file: Option<File>,
+}
+
+impl ChosenFile {
+    /// Reads the file, or fails with `too_large` if it has more than `limit` bytes.
+    pub async fn read(&self, limit: u64, too_large: &str) -> Result<Vec<u8>, String> {
+        match &self.file {
+            Some(file) if file.size() > limit as f64 => Err(too_large.into()),
+            Some(file) => read_bytes(file).await,
+            None => Err(tr!("the browser could not read the file").into()),
+        }
+    }
+}
+
+/// Takes the files of the input that has fired an event. It is emptied, so that a corrected file with the same name fires
+/// another.
+pub fn take_chosen_files(event: &Event) -> Vec<ChosenFile> {
+    let input: HtmlInputElement = event.target_unchecked_into();
+    let chosen = |file: File| {
+        let path = js_sys::Reflect::get(&file, &"webkitRelativePath".into()).ok();
         let path = path.and_then(|path| path.as_string()).filter(|path| !path.is_empty());
-        path.unwrap_or_else(|| file.name())
+        ChosenFile { path: path.unwrap_or_else(|| file.name()), file: Some(file) }
     };
-    let files = (0..files.length()).filter_map(|index| files.get(index));
-    files.map(|file| (path(&file), file)).collect()
+
+    let list = input.files();
+    let files = list.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
+    let files = files.map(chosen).collect();
+    input.set_value("");
+    files
 }
 
-/// Returns the dropped items as file system entries, or as plain files if the source provides no entries. Call this
-/// during the event: the browser clears the data afterwards.
-pub fn dropped_items(data: &DataTransfer) -> (Vec<FileSystemEntry>, Vec<(String, File)>) {
-    let items = data.items();
-    let entry = |index| items.get(index)?.webkit_get_as_entry().ok()?;
-    let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
-    let files = data.files().filter(|_| entries.is_empty());
-    (entries, files.map_or_else(Vec::new, |files| selected_files(&files)))
-}
-
-/// Lists the files in these entries recursively, each with its path. Skips entries that cannot be read.
-pub async fn list_files(mut entries: Vec<FileSystemEntry>) -> Vec<(String, File)> {
+/// Takes the files and folders of a drop, so that nothing else handles it, and passes on all files in them. A drop of
+/// text is left alone.
+pub fn take_dropped_files(event: &DragEvent, receive: Callback<Vec<ChosenFile>>) {
+    let Some(items) = event.data_transfer().map(|it| it.items()) else { return };
     let mut files = Vec::new();
+    let mut folders = Vec::new();
+    for item in (0..items.length()).filter_map(|index| items.get(index)) {
+        match item.webkit_get_as_entry().ok().flatten().filter(FileSystemEntry::is_directory) {
+            Some(folder) => folders.push(folder),
+            None => files.extend(item.get_as_file().ok().flatten()),
+        }
+    }
+    if files.is_empty() && folders.is_empty() {
+        return;
+    }
 
+    event.prevent_default();
+    event.stop_propagation();
+    spawn_local(async move {
+        let files = files.into_iter().map(|it| ChosenFile { path: it.name(), file: Some(it) });
+        receive.emit(files.chain(list_files(folders).await).collect());
+    });
+}
+
+/// Lists the files in these entries recursively. Chromium has no globals for their classes, so `instanceof` fails there.
+async fn list_files(mut entries: Vec<FileSystemEntry>) -> Vec<ChosenFile> {
+    let mut files = Vec::new();
     while let Some(entry) = entries.pop() {
-        if let Some(file) = entry.dyn_ref::<FileSystemFileEntry>() {
-            let read = Promise::new(&mut |done, failed| {
-                file.file_with_callback_and_callback(&done, &failed);
-            });
-            let path = entry.full_path().trim_start_matches('/').to_string();
-            let file = JsFuture::from(read).await.ok().and_then(|file| file.dyn_into().ok());
-            files.extend(file.map(|file| (path, file)));
-        } else if let Some(folder) = entry.dyn_ref::<FileSystemDirectoryEntry>() {
-            let reader = folder.create_reader();
-            // `readEntries` returns the entries in batches, and an empty batch at the end.
-            loop {
-                let read = Promise::new(&mut |done, failed| {
-                    let _ = reader.read_entries_with_callback_and_callback(&done, &failed);
-                });
-                let some = JsFuture::from(read).await.map(Array::unchecked_from_js);
-                let some = some.unwrap_or_default();
-                if some.length() == 0 {
-                    break;
-                }
-                entries.extend(some.iter().filter_map(|entry| entry.dyn_into().ok()));
+        let path = entry.full_path().trim_start_matches('/').to_string();
+        if entry.is_directory() {
+            match read_folder(entry.unchecked_ref()).await {
+                Some(inside) => entries.extend(inside),
+                None => files.push(ChosenFile { path, file: None }),
             }
+        } else {
+            let read = Promise::new(&mut |done, failed| {
+                let entry: &FileSystemFileEntry = entry.unchecked_ref();
+                entry.file_with_callback_and_callback(&done, &failed);
+            });
+            let file = JsFuture::from(read).await.ok().map(JsCast::unchecked_into);
+            files.push(ChosenFile { path, file });
         }
     }
     files
+}
+
+async fn read_folder(folder: &FileSystemDirectoryEntry) -> Option<Vec<FileSystemEntry>> {
+    let reader = folder.create_reader();
+    let mut entries = Vec::new();
+
+    // `readEntries` returns the entries in batches, and an empty batch at the end.
+    loop {
+        let read = Promise::new(&mut |done, failed| {
+            let _ = reader.read_entries_with_callback_and_callback(&done, &failed);
+        });
+        let batch: Array = Array::unchecked_from_js(JsFuture::from(read).await.ok()?);
+        if batch.length() == 0 {
+            return Some(entries);
+        }
+        entries.extend(batch.iter().map(JsCast::unchecked_into));
+    }
 }

@@ -29,6 +29,13 @@ pub fn note(item: Item, is_finished: bool, is_mastered: bool) {
     }
 }
 
+/// Notes the stop that the learner has reached in a lab's story.
+pub fn note_story_stop(lab: &'static str, stop: usize) {
+    let story = Item::Story(lab);
+    note(story, false, false);
+    store::note(&Key::position(&story.id(), Assignment::Free), &stop.to_string());
+}
+
 /// Marks an item as finished.
 pub fn mark_done(id: &str) {
     store::warn_unless(store::note(&Key::done(id), DONE));
@@ -41,7 +48,10 @@ pub fn load() -> Record {
         let Place { is_done, step } = Place::of_position(&position);
         let is_done = is_done || store::get(&Key::done(&id)).is_some();
         record.mastered.extend(store::get(&Key::mastered(&id)).map(|_| id.clone()));
-        record.places.extend((is_done || step > 0).then_some((id, Place { is_done, step })));
+
+        let has_answers = store::get(&Key::answers(&id, Assignment::Free)).is_some();
+        let is_begun = is_done || has_answers || step > 0;
+        record.places.extend(is_begun.then_some((id, Place { is_done, step })));
     }
     record
 }

@@ -166,20 +166,49 @@ pub fn is_framed() -> bool {
     browser::hash().starts_with("/embed/")
 }
 
-/// The parameter that opens a lesson at the card with this number. It is the only one in its route.
-const CARD_PARAM: &str = "?card=";
-
-/// Returns the route that opens a lesson at the card with this index.
-pub fn card_hash(id: &str, card: usize) -> String {
-    format!("{}{CARD_PARAM}{}", learn_hash(id), card + 1)
+/// Returns whether the current URL is that of a lesson, a challenge, an outage or a round.
+pub fn is_task() -> bool {
+    let hash = browser::hash();
+    let route = hash.strip_prefix("/embed").unwrap_or(&hash);
+    route.starts_with("/learn") || route.starts_with("/practice")
 }
 
-/// Returns the index of the card that the address names, and removes it so that a reload does not return there.
-pub fn take_card_param() -> Option<usize> {
-    let hash = browser::hash();
-    let (route, number) = hash.split_once(CARD_PARAM)?;
-    browser::replace_hash(route);
-    number.split('&').next()?.parse::<usize>().ok()?.checked_sub(1)
+/// Where a link enters a lesson, in place of the screen with which it was left.
+#[derive(Clone, Copy)]
+pub enum Entrance {
+    /// At the card with this index.
+    Card(usize),
+    /// At the first mistake. All cards with one are asked again.
+    Mistakes,
+    /// At the first question. All questions are asked again.
+    Questions,
+}
+
+impl Entrance {
+    /// Returns the route that enters a lesson here. This parameter is its only one.
+    pub fn hash(self, id: &str) -> String {
+        let param = match self {
+            Entrance::Card(index) => format!("card={}", index + 1),
+            Entrance::Mistakes => "repeat=mistakes".into(),
+            Entrance::Questions => "repeat=questions".into(),
+        };
+        format!("{}?{param}", learn_hash(id))
+    }
+
+    /// Returns the entrance that the address names, and removes it so that a reload does not return there.
+    pub fn take() -> Option<Entrance> {
+        let hash = browser::hash();
+        let (route, query) = hash.split_once('?')?;
+        let entrance = match query.split('&').next()?.split_once('=')? {
+            ("card", number) => Entrance::Card(number.parse::<usize>().ok()?.checked_sub(1)?),
+            ("repeat", "mistakes") => Entrance::Mistakes,
+            ("repeat", "questions") => Entrance::Questions,
+            _ => return None,
+        };
+
+        browser::replace_hash(route);
+        Some(entrance)
+    }
 }
 
 /// Returns the route of a lesson.

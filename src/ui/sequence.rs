@@ -62,7 +62,9 @@ pub fn StoryEnd(props: &StoryEndProps) -> Html {
 /// Renders a lab's sequence as menu items.
 pub fn menu_items(lab: &'static str, record: &Record, current: Option<Item>) -> Html {
     let render = |item: Item| {
-        menu_item(item, record).with_current(current == Some(item)).into_link(&item.address()[1..])
+        menu_item(item, record)
+            .with_current(current == Some(item))
+            .into_link(&record.address(item)[1..])
     };
     Item::of_lab(lab).map(render).collect()
 }
@@ -87,6 +89,8 @@ pub fn progress_note(item: Item, record: &Record) -> String {
         tr!("progress" => "Mastered").into()
     } else if record.is_finished(item) {
         tr!("progress" => "Finished").into()
+    } else if record.is_begun(item) {
+        tr!("progress" => "Begun").into()
     } else {
         item.minutes().map(|minutes| tr!("{minutes} min")).unwrap_or_default()
     }

@@ -122,22 +122,32 @@ fn export(session: &mut Session, request: Export) {
     }
 }
 
-/// Returns the URL to share. On the full site it points to the lab's landing page, which provides a link preview and
-/// redirects to the run. Elsewhere the URL points to the current page.
+/// Returns the URL to copy, which may work only on this computer.
 fn share_url(link: &Link) -> Result<String, NoPublicUrl> {
+    browser::page_url(&relative_url(link))
+}
+
+/// Returns the URL for a QR code or a printout.
+fn public_share_url(link: &Link) -> Result<String, NoPublicUrl> {
+    browser::public_url(&relative_url(link))
+}
+
+/// On the full site, a link points to the lab's landing page, which provides a link preview and redirects to the run.
+/// Elsewhere it points to the current page.
+fn relative_url(link: &Link) -> String {
     let route = link.share_route();
     if !browser::is_full_site() {
-        return browser::public_url(&format!("#{route}"));
+        return format!("#{route}");
     }
     let (lab, run) = route.split_once('?').unwrap_or((&route, ""));
     let run = if run.is_empty() { String::new() } else { format!("#{run}") };
-    browser::public_url(&format!("{}/{run}", lab.trim_start_matches('/')))
+    format!("{}/{run}", lab.trim_start_matches('/'))
 }
 
 /// Renders a link for printing: as a QR code, or as text if it is too long.
 fn print_view(link: &Link) -> Html {
     html! {
-        if let url @ Ok(_) = share_url(link) {
+        if let url @ Ok(_) = public_share_url(link) {
             <section class="paper-link"><h2>{ tr!("The same run") }</h2>{ qr_code_or_text(url) }</section>
         }
     }

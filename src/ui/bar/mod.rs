@@ -297,7 +297,10 @@ impl BarProps {
                     MenuItem::new(Icon::Table, tr!("Everything as tables"))
                         .into_button(self.open_dialog_callback(Dialog::Table))
                 }
-                { MenuItem::new(Icon::Presentation, tr!("Notes for teachers")).into_link(&teach_hash(self.lab.id)) }
+                // The notes lead to the answer keys, so a lesson decides for itself.
+                if !matches!(self.subject, PlayerContent::Lesson(..)) {
+                    { MenuItem::new(Icon::Presentation, tr!("Notes for teachers")).into_link(&teach_hash(self.lab.id)) }
+                }
                 {
                     MenuItem::new(Icon::Keyboard, tr!("Keyboard, motion and screen reader"))
                         .into_button(self.open_dialog_callback(Dialog::Help))

@@ -1,4 +1,4 @@
-//! Connects two parts when the mouse is dragged from one to the other. A finger scrolls the page instead, so touch and
+//! Connects two parts when a mouse or a pen is dragged from one to the other. A finger scrolls the page instead, so touch and
 //! keyboard users have the buttons of the part's form.
 
 use gloo_events::EventListener;
@@ -29,7 +29,9 @@ pub fn listen(editor: &DesignContext) -> [EventListener; 4] {
 
 fn on_pointer(editor: &DesignContext, kind: &str, event: &PointerEvent) -> Option<()> {
     let target = browser::closest(event, PART_SELECTOR);
-    if kind == "pointerdown" && event.button() == 0 && event.pointer_type() == "mouse" {
+    if kind == "pointerdown" && event.button() == 0 && event.pointer_type() != "touch" {
+        // A pen's events would otherwise stay with the part at which it began.
+        _ = event.target()?.unchecked_ref::<Element>().release_pointer_capture(event.pointer_id());
         return target?.set_attribute(SOURCE_ATTRIBUTE, "").ok();
     }
 

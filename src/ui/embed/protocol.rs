@@ -70,7 +70,7 @@ impl Frame {
 
     /// Sends an xAPI statement whose object is the given route.
     fn send_statement_about(&self, route: &str, verb: Verb, grade: Option<Grade>) {
-        let id = browser::public_url(&format!("#{route}"));
+        let id = browser::page_url(&format!("#{route}"));
         let id = id.unwrap_or_else(|_| format!("urn:faultline:page#{route}"));
         let statement = statement(verb, &id, &self.content.title, grade);
         self.channel.notify(&Notice::Xapi { statement });

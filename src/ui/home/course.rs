@@ -71,6 +71,8 @@ pub fn Course(CourseProps { path, progress, shows_ending }: &CourseProps) -> Htm
                     </button>
                 }
                 <span class="row progress key" aria-hidden="true">
+                    <i class="begun" />
+                    { tr!("progress" => "Begun") }
                     <i class="finished" />
                     { tr!("progress" => "Finished") }
                     <i class="mastered" />
@@ -138,7 +140,8 @@ pub(super) fn kind(item: Item) -> String {
 }
 
 fn render_groups(path: &Path, progress: &Record) -> Html {
-    let next = path.remaining(progress).first().copied();
+    let resumed = path.resume(progress).filter(|it| path.steps().contains(it));
+    let next = resumed.or_else(|| path.remaining(progress).first().copied());
     let render = |(index, group): (usize, Group)| {
         let tiles = group.labs.iter().map(|lab| render_lab_tile(lab, progress, next)).collect();
         let optional = render_optional_items(path, &group, progress);
@@ -235,13 +238,14 @@ fn render_step(step: Item, lab: &Listing, progress: &Record, is_next: bool) -> H
     let is_mastered = progress.is_mastered(step);
 
     let note = crate::sequence::progress_note(step, progress);
+    let begun = progress.is_begun(step).then_some("begun");
     html! {
-        <a class="progress" href={step.address()} aria-current={is_next.then_some("step")}>
+        <a class="progress" href={progress.address(step)} aria-current={is_next.then_some("step")}>
             <span class="unseen">{ translate(lab.title) }{ " " }</span>
             if is_next {
                 { Icon::Arrow.html() }<b>{ tr!("Next: {title}", title = kind) }</b>
             } else {
-                <i class={classes!(is_finished.then_some("finished"), is_mastered.then_some("mastered"))} />
+                <i class={classes!(is_finished.then_some("finished"), is_mastered.then_some("mastered"), begun)} />
                 <b>{ kind }</b>
             }
             { " " }<span>{ note }</span>

@@ -71,10 +71,7 @@ fn Home(HomeProps { settings, set_settings, target }: &HomeProps) -> Html {
         use_state(|| if browser::IS_BROWSER { progress::load() } else { Record::default() });
     let chosen = target.as_deref().and_then(Path::find);
     let lab = target.as_deref().and_then(find_listing).map(|it| it.id);
-    // Like *Next*, *Continue* leaves the learner's path once they have worked on an item that is not on it.
-    let latest = Path::all().items().into_iter().find(|it| progress.latest == Some(it.id()));
-    let own = progress::path();
-    let followed = chosen.unwrap_or_else(|| latest.map_or(own, |it| own.through(it)));
+    let followed = chosen.unwrap_or_else(progress::path);
     let path = lab.map_or(followed, |it| followed.through(Item::Story(it)));
     let shows_ending = chosen.is_some_and(|it| it.is_finished(&progress));
     use_effect_with((chosen, lab), move |&(chosen, lab)| {
@@ -198,11 +195,11 @@ fn render_entry_points(path: &Path, progress: &Record) -> Html {
         }
     };
 
-    let next = if let Some(&step) = path.remaining(progress).first() {
+    let next = if let Some(step) = path.resume(progress) {
         let title =
             if progress.places.is_empty() { tr!("Start the course") } else { tr!("Continue") };
         let text = format!("{} · {}", translate(step.title()), course::kind(step));
-        way(step.address(), "is-work", Icon::Book, title, text)
+        way(progress.address(step), "is-work", Icon::Book, title, text)
     } else {
         let text = tr!("You have finished “{path}”", path = translate(path.title));
         let href = format!("#{}", course_hash(path.id));

@@ -8,7 +8,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
 use super::course::{kind, render_lab_tile, render_tiles};
-use crate::{browser, manual};
+use crate::{browser, manual, sequence};
 
 #[derive(Properties, PartialEq)]
 pub struct ResultsProps {
@@ -39,23 +39,29 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
             Some(story @ Item::Story(_)) => {
                 matches.labs.extend(story.lab().filter(|it| !matches.labs.contains(it)))
             }
+            Some(item) if matches.titled.contains(&item) => {}
             _ if found.title.is_empty() => {}
             _ => pages.push(render_match(found.address.clone(), &found.title, &found.source)),
         }
     }
 
+    matches.titled.retain(sequence::is_available);
+    matches.tasks.retain(|it| !matches.titled.contains(&Item::Task(it)));
+    let render_item = |it: Item| {
+        let lab = it.lab().map(|lab| format!(" · {}", translate(lab.title))).unwrap_or_default();
+        render_match(it.address(), translate(it.title()), &format!("{}{lab}", kind(it)))
+    };
+
+    let item_count = matches.titled.len() + matches.tasks.len();
     let term_count = matches.definitions.len() + matches.terms.len();
-    let summary = match matches.labs.len() + matches.tasks.len() + term_count + pages.len() {
+    let summary = match matches.labs.len() + item_count + term_count + pages.len() {
         _ if passages.is_none() => "…".into(),
         0 => tr!("Nothing matches. Try fewer or shorter words.").into(),
         count => trn!(count, "There is {count} result.", "There are {count} results."),
     };
 
     let tiles = matches.labs.iter().map(|lab| render_lab_tile(lab, progress, None));
-    let tasks = matches.tasks.into_iter().map(Item::Task).map(|it| {
-        let lab = it.lab().map_or("", |lab| translate(lab.title));
-        render_match(it.address(), translate(it.title()), &format!("{} · {lab}", kind(it)))
-    });
+    let tasks = matches.tasks.into_iter().map(Item::Task).map(render_item);
     let render_term = |it: &Term| {
         render_match(format!("#/glossary/{}", it.id()), translate(it.name), translate(it.means))
     };
@@ -64,6 +70,7 @@ pub fn Results(ResultsProps { query, progress }: &ResultsProps) -> Html {
         <>
             <p class="soft" role="status">{ summary }</p>
             <div class="course">
+                { render_list(tr!("With this title"), matches.titled.into_iter().map(render_item).collect()) }
                 { render_list(tr!("Definitions"), matches.definitions.iter().map(render_term).collect()) }
                 { render_tiles(tr!("Labs"), 1, tiles.collect(), html! {}) }
                 { render_list(tr!("Lessons and challenges"), tasks.collect()) }

@@ -41,6 +41,8 @@ pub struct AssignForm {
     given_text: String,
     text_state: TextState,
     is_homework: bool,
+    /// Whether the teacher has ticked the option. It is checked again with each text.
+    wants_name_seeds: bool,
     name_seeds: NameSeedState,
     status: &'static str,
     seed_check: Option<NameSeedCheck>,
@@ -97,6 +99,7 @@ impl Component for AssignForm {
             custom_text: None,
             text_state: TextState::Valid,
             is_homework: true,
+            wants_name_seeds: false,
             name_seeds: NameSeedState::Off,
             status: "",
             seed_check: None,
@@ -121,8 +124,12 @@ impl Component for AssignForm {
             }
             AssignMsg::EditCustomText(text) => self.set_text(Some(text), ctx),
             AssignMsg::SetHomework(is_on) => self.is_homework = is_on,
-            AssignMsg::SetNameSeeds(false) => self.name_seeds = NameSeedState::Off,
+            AssignMsg::SetNameSeeds(false) => {
+                self.wants_name_seeds = false;
+                self.name_seeds = NameSeedState::Off;
+            }
             AssignMsg::SetNameSeeds(true) => {
+                self.wants_name_seeds = true;
                 self.name_seeds = NameSeedState::Checking(0);
                 self.seed_check = None;
                 self.fetch_labs(ctx);
@@ -243,7 +250,9 @@ impl AssignForm {
     /// Chooses the teacher's own text, or the built-in task for `None`, and drops the checks of the previous one.
     fn set_text(&mut self, text: Option<String>, ctx: &Context<AssignForm>) {
         self.runner.cancel();
-        self.name_seeds = NameSeedState::Off;
+        self.seed_check = None;
+        self.name_seeds =
+            if self.wants_name_seeds { NameSeedState::Checking(0) } else { NameSeedState::Off };
         self.text_state = if text.is_some() {
             let link = ctx.link().clone();
             let check = move || link.send_message(AssignMsg::CheckText);
@@ -252,6 +261,10 @@ impl AssignForm {
             TextState::Valid
         };
         self.custom_text = text;
+
+        if self.wants_name_seeds && self.custom_text.is_none() {
+            self.fetch_labs(ctx);
+        }
     }
 
     /// Returns the task's text. A built-in one is empty until its lab has been downloaded.
@@ -285,7 +298,12 @@ impl AssignForm {
             (TextState::Waiting { .. }, false) => {
                 self.text_state = TextState::Invalid(vec![LOAD_ERROR_MESSAGE.into()]);
             }
-            (_, true) => self.seed_check = Some(NameSeedCheck::new(self.text())),
+            _ if !self.wants_name_seeds => {}
+            (_, true) => {
+                self.runner.cancel();
+                self.name_seeds = NameSeedState::Checking(0);
+                self.seed_check = Some(NameSeedCheck::new(self.text()));
+            }
             (_, false) => self.name_seeds = NameSeedState::Unsupported(LOAD_ERROR_MESSAGE.into()),
         }
     }
@@ -316,19 +334,23 @@ impl AssignForm {
         // The check has tried such a text with other seeds.
         if outline(self.text()).seed_from_name {
             self.name_seeds = NameSeedState::On;
+        } else if self.wants_name_seeds {
+            self.seed_check = Some(NameSeedCheck::new(self.text()));
+            self.advance_check();
         }
     }
 
     fn render_ways_to_assign(&self, ctx: &Context<AssignForm>) -> Html {
         let package = html! { <SavePackageButton lessons={self.course_package()} label="Save for a course" /> };
+        let try_it = html! { <a class="button" href={format!("#{}", self.url_hash())}>{ "Try it yourself" }</a> };
         let (Ok(url), Ok(frame_url)) = (self.url(""), self.url("/embed")) else {
             return html! {
                 <>
                     <p class="notice plain" role="status">
-                        { "Faultline is open from a file on this computer, so it has no address that your learners \
-                           can open. Save the task for a course, or open Faultline from a website to get a link." }
+                        { "Faultline is open only on this computer, so it has no address that your learners can \
+                           open. Save the task for a course, or open Faultline from a website to get a link." }
                     </p>
-                    <p class="row">{ package }</p>
+                    <p class="row">{ try_it }{ package }</p>
                 </>
             };
         };
@@ -344,6 +366,7 @@ impl AssignForm {
                     <button type="button" class="button" onclick={copy}>
                         { Icon::Copy.html() }{ "Copy the link" }
                     </button>
+                    { try_it }
                     { package }
                     <span role="status">{ self.status }</span>
                 </p>

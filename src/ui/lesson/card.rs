@@ -16,6 +16,7 @@ use faultline_sim::{StepIndex, msg, tr};
 
 use crate::browser::{self, target_value};
 use crate::route::{is_framed, lab_hash};
+use crate::store::frame::is_hosted;
 use crate::widgets::{Icon, render_choice_options, render_prose};
 
 use super::{Lesson, LessonMsg, LessonProps, assignment, classroom, ending, hints, task_page};
@@ -78,7 +79,7 @@ pub fn render_card(
                     lesson.shows_ending(),
                     lesson.guide.host.has_missed_questions().then(|| link.callback(|_| LessonMsg::Review)),
                     // A package has its own button, which also begins a new attempt.
-                    (lesson.shows_ending() && !is_framed()).then(|| link.callback(|_| LessonMsg::StartOver)),
+                    (lesson.shows_ending() && !is_hosted()).then(|| link.callback(|_| LessonMsg::StartOver)),
                     &link.callback(|card| LessonMsg::Navigate(Move::To(card)))
                 ) }
             } else if lesson.shows_ending() {
@@ -397,21 +398,18 @@ fn show_step_callback(step: StepIndex, link: &Link) -> Callback<MouseEvent> {
 
 /// Renders the status of the check that runs the learner's solution with other seeds: its progress, or its failure.
 fn seed_check_status(seeds: &SeedsView, lesson: &Lesson, show: Callback<MouseEvent>) -> Html {
-    let SeedsView { passed, of, has_failed, missed } = seeds;
+    let SeedsView { tested, of, first_failed, missed } = seeds;
     html! {
-        if *has_failed {
+        if let Some(number) = first_failed {
             <p class="notice" role="alert">
-                { tr!(
-                    "It worked with this random seed, but not with others: seed {number} of {of} failed.",
-                    number = passed + 1
-                ) }
+                { tr!("It worked with this random seed, but not with others: seed {number} of {of} failed.") }
             </p>
             <>{ for missed.iter().map(|it| missed_goal_view(it, lesson)) }</>
             <button type="button" class="button" onclick={show}>{ Icon::Eye.html() }{ tr!("Show me that run") }</button>
         } else {
             <p role="status">
                 { tr!(
-                    "Reached. Checking run {number} of {of} with other random seeds…", number = (passed + 1).min(*of)
+                    "Reached. Checking run {number} of {of} with other random seeds…", number = (tested + 1).min(*of)
                 ) }
             </p>
         }

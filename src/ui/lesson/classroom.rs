@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use gloo_events::EventListener;
+use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
@@ -28,7 +29,7 @@ const POSITION_PARAM: &str = "slide=";
 const ENDING: &str = "end";
 
 /// The show of hands on one question.
-#[derive(Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 struct Poll {
     /// Votes per answer, before and after the discussion.
     votes: [Vec<u32>; 2],
@@ -149,8 +150,22 @@ fn message_for_key(event: &KeyboardEvent, has_open_question: bool) -> Option<Cla
 }
 
 impl Classroom {
-    pub fn at_card(card: usize) -> Classroom {
-        Classroom { card, ..Classroom::default() }
+    /// Opens a card with the votes from before a reload.
+    pub fn resume(card: usize) -> Classroom {
+        let stored = browser::history_state().and_then(|it| it.as_string());
+        let mut other_polls: BTreeMap<usize, Poll> =
+            stored.and_then(|it| serde_json::from_str(&it).ok()).unwrap_or_default();
+
+        let poll = other_polls.remove(&card).unwrap_or_default();
+        Classroom { card, poll, other_polls, ..Classroom::default() }
+    }
+
+    /// Keeps the votes in the browser's history entry, so that the next class, which opens the link anew, has none.
+    fn store_votes(&self) {
+        let mut polls = self.other_polls.clone();
+        polls.insert(self.card, self.poll.clone());
+        let json = serde_json::to_string(&polls).expect("all keys are numbers");
+        browser::set_history_state(&json.into());
     }
 
     /// Follows the class to a card, which shows the votes with which it was left.
@@ -166,6 +181,7 @@ impl Classroom {
     /// Starts the discussion and the second round of voting.
     pub fn discuss(&mut self) {
         self.poll.has_discussed = true;
+        self.store_votes();
     }
 
     pub fn has_discussed(&self) -> bool {
@@ -196,8 +212,9 @@ impl Classroom {
         let round = &mut self.poll.votes[usize::from(self.poll.has_discussed)];
         round.resize(question.offers.len(), 0);
         if let Some(counted) = round.get_mut(answer) {
-            *counted = hands.unwrap_or(*counted + 1);
+            *counted = hands.unwrap_or(counted.saturating_add(1));
         }
+        self.store_votes();
     }
 
     fn votes(&self, round: usize, answer: usize) -> u32 {

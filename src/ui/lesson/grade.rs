@@ -1,29 +1,37 @@
 //! The teacher's page for assigning tasks and grading submissions by replaying them.
 
-use wasm_bindgen::JsCast;
+use std::cell::RefCell;
+
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{DragEvent, File};
 use yew::html::Scope;
 use yew::prelude::{
-    Callback, Component, Context, Event, Html, MouseEvent, NodeRef, SubmitEvent, html,
+    Callback, Component, Context, DragEvent, Event, Html, MouseEvent, NodeRef, SubmitEvent, html,
 };
 
 use faultline_controller::Shared;
 use faultline_grading::{
-    ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, Grading, GradingTask, Row, csv,
+    ClassList, ClassListError, FILE_MAX, FILE_TOO_LARGE, GradingTask, Row, count_ungraded, csv,
     is_hidden_path,
 };
 use faultline_play::jobs::run_serialized;
 
 use crate::chunk::{AnyChunk, LOAD_ERROR_MESSAGE, chunk};
-use crate::files::{download_text, dropped_items, list_files, read_bytes, selected_files};
+use crate::files::{ChosenFile, download_text, take_chosen_files, take_dropped_files};
 use crate::jobs::{JobRunner, TaskFn, TaskKind};
 use crate::{browser, labs};
 
 use super::assign::AssignForm;
+use super::grade_batch::Batch;
 use super::grade_keys::OwnLessons;
 use super::grade_tables::{grades_table, missed_questions};
 use super::gradebook::GradebookForm;
+
+thread_local! {
+    /// The page, while it is shown.
+    static PAGE: RefCell<Option<Scope<GradingView>>> = const { RefCell::new(None) };
+    /// The files that have been read since the page was left.
+    static LATE_FILES: RefCell<Vec<GradeMsg>> = const { RefCell::new(Vec::new()) };
+}
 
 /// Interval between table updates during grading, in milliseconds.
 const TABLE_REFRESH_MS: f64 = 1_000.0;
@@ -45,13 +53,10 @@ fn page(_: ()) -> Html {
 }
 
 struct GradingView {
-    /// The class list, or the error from reading it.
-    class_list: Option<Result<ClassList, String>>,
+    batch: Batch,
     class_input: NodeRef,
-    allows_teams: bool,
-    /// The texts of the lessons that the teacher has named, in that order.
-    lessons: Vec<String>,
-    grading: Grading,
+    /// How often a class list has been chosen. A large file may be read after a small one that was chosen later.
+    class_choices: u32,
     rows: Vec<Row>,
     /// Time of the last table update, in milliseconds on the page's clock.
     rendered_at: f64,
@@ -67,13 +72,19 @@ enum GradeMsg {
     },
     AddLesson(String),
     RemoveLesson(String),
-    SetClassList(Result<Vec<u8>, String>),
+    ChooseClassList(Vec<ChosenFile>),
+    SetClassList {
+        choice: u32,
+        file: String,
+        bytes: Result<Vec<u8>, String>,
+    },
     RemoveClassList,
     AllowTeams(bool),
     Advance,
     /// The download of the labs for the next submission has finished. Holds `false` if the download failed.
     LabFetched(bool),
     SaveMarks,
+    GradebookSaved,
     Clear,
 }
 
@@ -82,81 +93,105 @@ impl Component for GradingView {
     type Properties = ();
 
     fn create(ctx: &Context<GradingView>) -> GradingView {
-        GradingView {
-            class_list: None,
+        PAGE.set(Some(ctx.link().clone()));
+        ctx.link().send_message_batch(LATE_FILES.take());
+        ctx.link().send_message(GradeMsg::Advance);
+
+        let mut view = GradingView {
+            batch: Batch::resume(),
             class_input: NodeRef::default(),
-            allows_teams: false,
-            lessons: Vec::new(),
-            grading: Grading::default(),
+            class_choices: 0,
             rows: Vec::new(),
             rendered_at: 0.0,
             runner: JobRunner::new(TaskKind::Grading, ctx.link().callback(|()| GradeMsg::Advance)),
             is_fetching: false,
-        }
+        };
+        view.update_rows();
+        view
+    }
+
+    fn destroy(&mut self, _ctx: &Context<GradingView>) {
+        PAGE.set(None);
+        std::mem::take(&mut self.batch).set_aside();
     }
 
     fn update(&mut self, ctx: &Context<GradingView>, msg: GradeMsg) -> bool {
+        let batch = &mut self.batch;
         match msg {
-            GradeMsg::AddFile { file, bytes } => {
-                match bytes {
-                    Ok(bytes) => self.grading.add_file(&file, &bytes),
-                    Err(why) => self.grading.add_ungradable(&file, String::new(), why),
-                }
-                self.advance(ctx);
+            GradeMsg::AddFile { file, bytes: Ok(bytes) } => batch.grading.add_file(&file, &bytes),
+            GradeMsg::AddFile { file, bytes: Err(why) } => {
+                batch.grading.add_ungradable(&file, String::new(), why)
             }
             GradeMsg::AddLesson(text) => {
-                self.grading.add_lesson(&text);
-                self.lessons.retain(|it| *it != text);
-                self.lessons.push(text);
-                self.advance(ctx);
+                batch.grading.add_lesson(&text);
+                batch.lessons.retain(|it| *it != text);
+                batch.lessons.push(text);
             }
             GradeMsg::RemoveLesson(text) => {
-                self.grading.remove_lesson(&text);
-                self.lessons.retain(|it| *it != text);
-                self.advance(ctx);
+                batch.grading.remove_lesson(&text);
+                batch.lessons.retain(|it| *it != text);
+            }
+            GradeMsg::ChooseClassList(mut files) => {
+                let Some(file) = files.pop() else { return false };
+                self.class_choices += 1;
+                let choice = self.class_choices;
+                ctx.link().send_future(async move {
+                    let too_large = ClassListError::TooLarge.to_string();
+                    let bytes = file.read(ClassList::BYTES_MAX, &too_large).await;
+                    GradeMsg::SetClassList { choice, file: file.path, bytes }
+                });
+                return false;
+            }
+            GradeMsg::SetClassList { choice, .. } if choice != self.class_choices => return false,
+            GradeMsg::SetClassList { file, bytes, .. } => {
+                let parse = |bytes: Vec<u8>| ClassList::read(&bytes).map_err(|it| it.to_string());
+                batch.class_file = Some((file, bytes.and_then(parse)));
             }
             GradeMsg::RemoveClassList => {
-                if let Some(input) = self.class_input.cast::<web_sys::HtmlInputElement>() {
-                    input.set_value("");
-                    // The button that has the focus disappears.
-                    _ = input.focus();
-                }
-                self.class_list = None;
-                self.update_rows();
+                // The button that has the focus disappears.
+                _ = self.class_input.cast::<web_sys::HtmlElement>().map(|it| it.focus());
+                batch.class_file = None;
             }
+            GradeMsg::AllowTeams(is_allowed) => batch.allows_teams = is_allowed,
             GradeMsg::Advance => return self.advance(ctx),
             GradeMsg::LabFetched(is_loaded) => {
                 self.is_fetching = false;
                 if !is_loaded {
-                    self.grading.give_up(LOAD_ERROR_MESSAGE);
+                    batch.grading.give_up(LOAD_ERROR_MESSAGE);
                 }
-                self.advance(ctx);
             }
             GradeMsg::SaveMarks => {
-                download_text("marks.csv", "text/csv", &csv(&self.rows, &self.grading.times()))
+                download_text("marks.csv", "text/csv", &csv(&self.rows, &batch.grading.times()));
+                batch.note_saved();
+                return false;
             }
-            GradeMsg::AllowTeams(is_allowed) => {
-                self.allows_teams = is_allowed;
-                self.update_rows();
-            }
-            GradeMsg::SetClassList(bytes) => {
-                let parse = |bytes: Vec<u8>| ClassList::read(&bytes).map_err(|it| it.to_string());
-                self.class_list = Some(bytes.and_then(parse));
-                self.update_rows();
+            GradeMsg::GradebookSaved => {
+                batch.note_saved();
+                return false;
             }
             GradeMsg::Clear => {
+                if !batch.clear() {
+                    return false;
+                }
                 self.runner.cancel();
-                self.grading = Grading::default();
-                self.lessons.iter().for_each(|text| self.grading.add_lesson(text));
-                self.update_rows();
             }
         }
+
+        self.batch.note_change();
+        self.advance(ctx);
         true
     }
 
     fn view(&self, ctx: &Context<GradingView>) -> Html {
+        // A lesson that is dropped on the form for assigning opens, as on other pages.
+        let ondrop = |event: DragEvent| {
+            if browser::closest(&event, ".assign").is_none() {
+                take_dropped_files(&event, add_files.into());
+            }
+        };
+
         html! {
-            <main class="page grade">
+            <main class="page grade" {ondrop}>
                 <h1>{ "Tasks and submissions" }</h1>
                 <p class="lead">
                     {
@@ -164,7 +199,7 @@ impl Component for GradingView {
                     }
                 </p>
                 { crate::manual::link("grading", "button manual-link") }
-                <section class="stack">
+                <section class="stack assign">
                     <h2>{ "Assign a task" }</h2>
                     if !faultline_kit::catalogue::lessons().is_empty() { <AssignForm /> }
                 </section>
@@ -176,7 +211,7 @@ impl Component for GradingView {
                     <h2>{ "Grade submissions" }</h2>
                     { self.upload_form(ctx) }
                     <OwnLessons
-                        lessons={self.lessons.clone()}
+                        lessons={self.batch.lessons.clone()}
                         on_add={ctx.link().callback(GradeMsg::AddLesson)}
                         on_remove={ctx.link().callback(GradeMsg::RemoveLesson)}
                     />
@@ -189,32 +224,32 @@ impl Component for GradingView {
 }
 
 impl GradingView {
-    fn class_list(&self) -> Option<&ClassList> {
-        self.class_list.as_ref()?.as_ref().ok()
-    }
-
     fn update_rows(&mut self) {
-        if let Some(Ok(class)) = &mut self.class_list {
-            class.allow_teams(self.allows_teams);
+        let batch = &mut self.batch;
+        if let Some((_, Ok(class))) = &mut batch.class_file {
+            class.allow_teams(batch.allows_teams);
         }
 
-        let mut rows = self.grading.rows();
-        let (done, all) = self.grading.progress();
+        self.rows = batch.grading.rows();
+        let (done, all) = batch.grading.progress();
         // Do not report missing students until all submissions have been replayed.
-        self.class_list()
-            .filter(|_| done == all)
-            .into_iter()
-            .for_each(|class| class.note_unlisted_students(&mut rows));
-        self.rows = rows;
+        if let Some(class) = batch.class_list().filter(|_| done == all) {
+            class.note_unlisted_students(&mut self.rows);
+        }
     }
 
     /// Continues grading, and downloads any lab that the next submission still needs. Returns whether the page needs
     /// rendering.
     fn advance(&mut self, ctx: &Context<GradingView>) -> bool {
-        let is_busy = self.runner.drive(&mut self.grading);
+        let is_busy = self.runner.drive(&mut self.batch.grading);
         let now = browser::now_ms();
-        let missing =
-            self.grading.needs().into_iter().filter_map(labs::find).find(|lab| !lab.is_loaded());
+        let missing = self
+            .batch
+            .grading
+            .needs()
+            .into_iter()
+            .filter_map(labs::find)
+            .find(|lab| !lab.is_loaded());
         if let Some(lab) = missing
             && !self.is_fetching
         {
@@ -232,29 +267,7 @@ impl GradingView {
     }
 
     fn upload_form(&self, ctx: &Context<GradingView>) -> Html {
-        let link = ctx.link().clone();
-        let onchange = Callback::from(move |event: Event| {
-            let input =
-                event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
-            let Some(input) = input else { return };
-            let files = input.files().map_or_else(Vec::new, |files| selected_files(&files));
-            spawn_local(read_files(files, link.clone()));
-            // Reset the input, so that choosing the same files again fires another event.
-            input.set_value("");
-        });
-
-        let link = ctx.link().clone();
-        let ondrop = Callback::from(move |event: DragEvent| {
-            event.prevent_default();
-            let Some(data) = event.data_transfer() else { return };
-            let link = link.clone();
-            let (entries, mut files) = dropped_items(&data);
-            spawn_local(async move {
-                files.extend(list_files(entries).await);
-                read_files(files, link).await;
-            });
-        });
-
+        let onchange = Callback::from(|event: Event| add_files(take_chosen_files(&event)));
         let onsubmit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
             let text = browser::field_value(&event, "text");
@@ -262,23 +275,12 @@ impl GradingView {
             GradeMsg::AddFile { file: "pasted".into(), bytes: Ok(text.into_bytes()) }
         });
 
-        let link = ctx.link().clone();
-        let onclass = Callback::from(move |event: Event| {
-            let input =
-                event.target().and_then(|it| it.dyn_into::<web_sys::HtmlInputElement>().ok());
-            if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
-                link.send_future(async move {
-                    GradeMsg::SetClassList(if file.size() > ClassList::BYTES_MAX as f64 {
-                        Err(ClassListError::TooLarge.into())
-                    } else {
-                        read_bytes(&file).await
-                    })
-                });
-            }
-        });
+        let choose_class = ctx.link().callback(GradeMsg::ChooseClassList);
+        let onclass = choose_class.reform(|event: Event| take_chosen_files(&event));
+        let drop_class = move |event: DragEvent| take_dropped_files(&event, choose_class.clone());
 
         html! {
-            <div class="grade-in" {ondrop}>
+            <div class="grade-in">
                 <p>{ "Drop files or a folder here, or choose them: the archive from Moodle, Canvas, Brightspace or Sakai, a form’s CSV export, emails, Word documents or text files, up to 256 MiB each." }</p>
                 <div class="row">
                     <label class="field">
@@ -287,21 +289,24 @@ impl GradingView {
                     <label class="field">
                         <span>{ "Or a whole folder" }</span><input type="file" webkitdirectory=true {onchange} />
                     </label>
-                    <label class="field">
+                    <label class="field" ondrop={drop_class}>
                         <span>{ "Class list (optional)" }</span>
                         <input type="file" accept=".csv,.tsv,.txt" onchange={onclass} ref={self.class_input.clone()} />
                     </label>
-                    if self.class_list.is_some() {
+                </div>
+                if let Some((file, _)) = &self.batch.class_file {
+                    <p class="row">
+                        <span role="status">{ format!("The class list is {file}.") }</span>
                         <button type="button" class="button quiet" onclick={ctx.link().callback(|_| GradeMsg::RemoveClassList)}>
                             { "Remove the class list" }
                         </button>
-                    }
-                </div>
-                if self.class_list().is_some() {
+                    </p>
+                }
+                if self.batch.class_list().is_some() {
                     <label class="check">
                         <input
                             type="checkbox"
-                            checked={self.allows_teams}
+                            checked={self.batch.allows_teams}
                             onchange={
                                 ctx.link().callback(|event: Event| GradeMsg::AllowTeams(browser::is_checked(&event)))
                             }
@@ -309,7 +314,7 @@ impl GradingView {
                         { "Allow teams: a submission by “Ada Lovelace & Ben Okafor” counts for both" }
                     </label>
                 }
-                if let Some(Err(why)) = &self.class_list {
+                if let Some((_, Err(why))) = &self.batch.class_file {
                     <p class="notice" role="alert">{ format!("The class list cannot be read: {why}.") }</p>
                 }
                 <form class="stack" {onsubmit}>
@@ -324,7 +329,7 @@ impl GradingView {
     }
 
     fn render_results(&self, ctx: &Context<GradingView>) -> Html {
-        let (done, of) = self.grading.progress();
+        let (done, of) = self.batch.grading.progress();
         if of == 0 {
             return html! {};
         }
@@ -332,13 +337,13 @@ impl GradingView {
         let save = ctx.link().callback(|_: MouseEvent| GradeMsg::SaveMarks);
         let clear = ctx.link().callback(|_: MouseEvent| GradeMsg::Clear);
         let matching = self.rows.iter().filter(|row| row.is_as_claimed).count();
-        let class = if done == of { self.class_list() } else { None };
+        let class = if done == of { self.batch.class_list() } else { None };
         let mismatch = class.and_then(|class| class.mismatch(&self.rows));
-        let skipped = class.map(|class| class.skipped_lines(&self.rows)).unwrap_or_default();
+        let warnings = class.map(|class| class.warnings(&self.rows)).unwrap_or_default();
         let state = if done < of {
             format!("Replaying: {done} of {of}")
         } else {
-            let ungraded = self.rows.iter().take(of).filter(|row| row.points.is_none()).count();
+            let ungraded = count_ungraded(&self.rows[..of.min(self.rows.len())]);
             let ungraded = (ungraded > 0).then(|| format!(" Without a grade: {ungraded}."));
             format!("{matching} of {of} match their replay.{}", ungraded.unwrap_or_default())
         };
@@ -356,10 +361,11 @@ impl GradingView {
                 if let Some(why) = &mismatch {
                     <p class="notice" role="alert">{ format!("The gradebook cannot be written, because {why}.") }</p>
                 }
-                for note in skipped { <p class="soft small">{ note }</p> }
-                { grades_table(&self.rows, &self.grading.times()) }
+                for note in warnings { <p class="notice plain">{ note }</p> }
+                { grades_table(&self.rows, &self.batch.grading.times()) }
                 <GradebookForm
-                    times={self.grading.times()}
+                    on_save={ctx.link().callback(|()| GradeMsg::GradebookSaved)}
+                    times={self.batch.grading.times()}
                     graded={(done == of && mismatch.is_none())
                         .then(|| Shared::new((self.rows.clone(), class.cloned())))}
                 />
@@ -375,17 +381,18 @@ impl GradingView {
 }
 
 /// Reads files sequentially, sorted by path, and skips hidden ones.
-async fn read_files(mut files: Vec<(String, File)>, link: Scope<GradingView>) {
-    files.retain(|(path, _)| !is_hidden_path(path));
-    files.sort_by(|(one, _), (other, _)| one.cmp(other));
-    for (path, file) in files {
-        link.send_message(GradeMsg::AddFile {
-            file: path,
-            bytes: read_with_size_limit(&file).await,
-        });
-    }
-}
+fn add_files(mut files: Vec<ChosenFile>) {
+    files.retain(|it| !is_hidden_path(&it.path));
+    files.sort_by(|one, other| one.path.cmp(&other.path));
 
-pub(super) async fn read_with_size_limit(file: &File) -> Result<Vec<u8>, String> {
-    if file.size() > FILE_MAX as f64 { Err(FILE_TOO_LARGE.into()) } else { read_bytes(file).await }
+    spawn_local(async move {
+        for file in files {
+            let bytes = file.read(FILE_MAX, FILE_TOO_LARGE).await;
+            let message = GradeMsg::AddFile { file: file.path, bytes };
+            match PAGE.with_borrow(Clone::clone) {
+                Some(page) => page.send_message(message),
+                None => LATE_FILES.with_borrow_mut(|it| it.push(message)),
+            }
+        }
+    });
 }

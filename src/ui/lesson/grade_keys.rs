@@ -1,17 +1,15 @@
 //! The field in which a teacher names their own lessons, the only source of a key besides the built-in tasks.
 
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlInputElement;
 use yew::prelude::{
-    Callback, Event, Html, Properties, SubmitEvent, TargetCast, component, html, use_state,
+    Callback, DragEvent, Event, Html, Properties, SubmitEvent, component, html, use_state,
 };
 
 use faultline_course::lesson::outline;
-use faultline_grading::read_lesson_file;
+use faultline_grading::{FILE_MAX, FILE_TOO_LARGE, read_lesson_file};
 
-use super::grade::read_with_size_limit;
 use crate::browser;
-use crate::files::selected_files;
+use crate::files::{ChosenFile, take_chosen_files, take_dropped_files};
 
 #[derive(Properties, PartialEq)]
 pub struct OwnLessonsProps {
@@ -37,19 +35,17 @@ pub fn OwnLessons(OwnLessonsProps { lessons, on_add, on_remove }: &OwnLessonsPro
     };
 
     let add_file = add.clone();
-    let onchange = move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        let files = input.files().map_or_else(Vec::new, |files| selected_files(&files));
-        // Reset the input, so that choosing a corrected file of the same name fires another event.
-        input.set_value("");
-
+    let add_files = Callback::from(move |files: Vec<ChosenFile>| {
         let add = add_file.clone();
         spawn_local(async move {
-            for (name, file) in files {
-                add.emit((name, read_with_size_limit(&file).await));
+            for file in files {
+                let bytes = file.read(FILE_MAX, FILE_TOO_LARGE).await;
+                add.emit((file.path, bytes));
             }
         });
-    };
+    });
+    let onchange = add_files.reform(|event: Event| take_chosen_files(&event));
+    let ondrop = move |event: DragEvent| take_dropped_files(&event, add_files.clone());
 
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -75,7 +71,7 @@ pub fn OwnLessons(OwnLessonsProps { lessons, on_add, on_remove }: &OwnLessonsPro
     };
 
     html! {
-        <div class="stack own-lessons">
+        <div class="stack own-lessons" {ondrop}>
             <label class="field">
                 <span>{ "Your own lesson, if you wrote the task: its file is the key" }</span>
                 <input type="file" {onchange} />

@@ -12,9 +12,9 @@ pub fn grades_table(rows: &[Row], times: &[Option<i64>]) -> Html {
         <div class="scroll" tabindex="0" role="region" aria-label="Grades">
             <table class="table">
                 <thead><tr>
-                    <th>{ "Name" }</th><th>{ "Task" }</th><th>{ "Right answers" }</th><th>{ "Goals" }</th>
-                    <th>{ "Seeds" }</th><th>{ "Digest" }</th><th>{ "Same actions as" }</th><th>{ "Note" }</th>
-                    <th>{ "ID" }</th><th>{ "Points" }</th><th>{ "Time" }</th><th>{ "File" }</th>
+                    <th>{ "Name" }</th><th>{ "Points" }</th><th>{ "Note" }</th><th>{ "Task" }</th>
+                    <th>{ "Right answers" }</th><th>{ "Goals" }</th><th>{ "Seeds" }</th><th>{ "Digest" }</th>
+                    <th>{ "Same actions as" }</th><th>{ "ID" }</th><th>{ "Time" }</th><th>{ "File" }</th>
                 </tr></thead>
                 <tbody>
                     { for rows.iter().enumerate().map(|(index, row)| render_row(row, time_of_row(times, index))) }
@@ -43,15 +43,15 @@ fn render_row(row: &Row, time: Option<String>) -> Html {
     html! {
         <tr>
             <td>{ &row.name }</td>
+            <td class="number">{ share(|row| row.points) }</td>
+            <td>{ note }</td>
             <td>{ &row.task }</td>
             <td class="number">{ share(|row| Some(row.score.as_ref()?.answers)) }</td>
             <td class="number">{ share(|row| Some(row.score.as_ref()?.goals)) }{ shown }</td>
             <td class="number">{ share(|row| Some(row.score.as_ref()?.seeds)) }</td>
             <td>{ icon }{ row.digest_status() }</td>
             <td>{ same.join(", ") }</td>
-            <td>{ note }</td>
             <td>{ &row.id }</td>
-            <td class="number">{ share(|row| row.points) }</td>
             <td>{ time }</td>
             <td>{ &row.file }</td>
         </tr>

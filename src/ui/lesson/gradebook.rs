@@ -20,10 +20,11 @@ pub struct GradebookFormProps {
     pub graded: Option<Shared<(Vec<Row>, Option<ClassList>)>>,
     /// When each submission was made.
     pub times: Vec<Option<i64>>,
+    pub on_save: Callback<()>,
 }
 
 #[component]
-pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) -> Html {
+pub fn GradebookForm(GradebookFormProps { graded, times, on_save }: &GradebookFormProps) -> Html {
     let chosen = use_state(GradebookOptions::default);
     let Some((rows, class)) = graded.as_deref() else { return html! {} };
 
@@ -57,7 +58,8 @@ pub fn GradebookForm(GradebookFormProps { graded, times }: &GradebookFormProps) 
         state.set(options);
     });
     let csv = report.as_ref().map(|report| report.csv.clone()).unwrap_or_default();
-    let save = move |_: MouseEvent| download_text("gradebook.csv", "text/csv", &csv);
+    let save =
+        on_save.reform(move |_: MouseEvent| download_text("gradebook.csv", "text/csv", &csv));
     let remarks = report.as_ref().map(|report| report.remarks.clone()).unwrap_or_default();
     let policies = [(AttemptPolicy::Best, "Best attempt"), (AttemptPolicy::Last, "Last attempt")];
     html! {

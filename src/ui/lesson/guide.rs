@@ -125,7 +125,7 @@ impl Guide {
     }
 
     /// Returns the work to submit, which has the program in the editor even if that has not been run. If this replaces a
-    /// program that has passed the checks, the work with that program is returned too.
+    /// program that has earned points, the work with that program is returned too.
     pub fn work_to_submit(&self) -> (Work, Option<Work>) {
         let recorded = self.learner_work();
         let Some(text) = program::editor_text().filter(|_| self.offers_editor()) else {
@@ -133,11 +133,11 @@ impl Guide {
         };
 
         let work = self.host.lesson().work_with_program(&text);
-        let replaces_success = recorded.iter().any(|(card, done)| {
-            matches!(done, CardWork::Tried(it) if it.was_reached && !it.was_shown)
+        let replaces_points = recorded.iter().any(|(card, done)| {
+            matches!(done, CardWork::Tried(it) if it.was_reached && !it.was_shown || it.points > 0)
                 && work.get(card) != Some(done)
         });
-        (work, replaces_success.then_some(recorded))
+        (work, replaces_points.then_some(recorded))
     }
 
     /// Offers another version of the current card's program or design, if one is kept.

@@ -13,6 +13,7 @@ mod classroom;
 mod custom;
 mod ending;
 mod grade;
+mod grade_batch;
 mod grade_keys;
 mod grade_tables;
 mod gradebook;
@@ -37,7 +38,6 @@ use yew::prelude::{Callback, Component, Context, Html, Properties, classes, html
 
 use faultline_controller::{LessonCommand, Shared};
 use faultline_course::course::Item;
-use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{
     self, CardView, GoalExplanations, LessonCheck, LessonPlayer, LessonSource, Listed, MissedGoal,
     Move, Screen, TaskView,
@@ -62,7 +62,7 @@ use super::settings::Settings;
 use super::state::{Edit, Msg, NoticeMsg, NotifyMsg, PanelMsg, PlaybackMsg, Tab};
 use super::widgets::Icon;
 use super::widgets::menu::MenuItem;
-use crate::route::{is_framed, take_card_param};
+use crate::route::{Entrance, is_framed, teach_hash};
 
 use classroom::{Classroom, ClassroomMsg, PresenterAction};
 use custom::lesson_text;
@@ -234,14 +234,12 @@ impl Component for Lesson {
     type Properties = LessonProps;
 
     fn create(ctx: &Context<Lesson>) -> Lesson {
-        let LessonProps { exercise, learner, store, .. } = ctx.props();
+        let LessonProps { exercise, store, .. } = ctx.props();
         let text = lesson_text(exercise);
         let lesson = lesson::read_with_explanations(text, &labs::loaded_labs());
         let (mut lesson, explanations) =
             lesson.unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
-        let id = (!custom::is_custom(exercise)).then_some(exercise.id);
-        let mut about = LessonRef::new(id, text);
-        about.seed = learner.as_ref().and_then(|it| it.seed);
+        let about = task_page::lesson_ref(ctx.props());
         if let Some(seed) = about.seed {
             lesson = lesson.with_seed(seed);
         }
@@ -250,8 +248,12 @@ impl Component for Lesson {
             lesson = lesson.without_solutions();
         }
         let recap = lesson.recap.clone();
-        let invalid_condition =
-            lesson.cards.iter().filter(|_| id.is_none()).flat_map(lesson::condition_errors).next();
+        let invalid_condition = lesson
+            .cards
+            .iter()
+            .filter(|_| custom::is_custom(exercise))
+            .flat_map(lesson::condition_errors)
+            .next();
 
         let source = LessonSource { text: text.into(), seed: about.seed };
         let work_store = WorkStore::new(ctx.props(), about, lesson.clone());
@@ -262,8 +264,8 @@ impl Component for Lesson {
                 (_, true) => Screen { card: last, shows_ending: true, ..Screen::default() },
                 (step, false) => Screen::default().at_step(&lesson, step),
             };
-        } else if let Some(card) = take_card_param() {
-            screen = screen.at_card(card);
+        } else if let Some(entrance) = Entrance::take() {
+            screen = work_store.enter(entrance, &work, screen);
         }
 
         let programs = load_programs(ctx.props(), &lesson.cards);
@@ -271,7 +273,7 @@ impl Component for Lesson {
             .unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
         playing.pace_like(with_solutions);
         let view = playing.card_view(&session);
-        let class = classroom::is_enabled().then(|| Classroom::at_card(playing.card_index()));
+        let class = classroom::is_enabled().then(|| Classroom::resume(playing.card_index()));
         let link = ctx.link().clone();
         let on_change =
             Callback::from(move |view| link.send_message(LessonMsg::CardChanged(Box::new(view))));
@@ -548,7 +550,7 @@ const PENDING_SELECTOR: &str = "#lesson-pending";
 
 fn is_being_checked(task: &TaskView) -> bool {
     task.is_auditing
-        || task.seeds.as_ref().is_some_and(|seeds| !seeds.has_failed)
+        || task.seeds.as_ref().is_some_and(|seeds| seeds.first_failed.is_none())
         || task.checks.as_ref().is_some_and(|checks| checks.finished_runs < checks.total_runs)
 }
 
@@ -579,9 +581,11 @@ fn menu_items(ctx: &Context<Lesson>) -> Html {
         .into_button(ctx.link().callback(|_| LessonMsg::SetSubmitDialogOpen(true)));
     let share = MenuItem::new(Icon::Share, tr!("Share, embed or package"))
         .into_link(&assign_hash(exercise));
+    let notes = MenuItem::new(Icon::Presentation, tr!("Notes for teachers"))
+        .into_link(&teach_hash(exercise.topic));
     let is_teacher = !is_framed() && !task_page::is_homework(exercise);
 
-    html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() } }</> }
+    html! { <>{ hand_in } if is_teacher { { share }{ classroom::menu_item() }{ notes } }</> }
 }
 
 fn schedule_slice(ctx: &Context<Lesson>) -> Timeout {

@@ -27,7 +27,9 @@ impl Pane {
     /// Renders the button that leads to the other pane. It is the main one if the lesson continues there.
     pub fn render_switch(self, view: &CardView, show: &Callback<Pane>) -> Html {
         let has_missed = view.task.iter().any(|it| {
-            it.missed.is_some() || it.trouble.is_some() || it.seeds.iter().any(|it| it.has_failed)
+            it.missed.is_some()
+                || it.trouble.is_some()
+                || it.seeds.iter().any(|it| it.first_failed.is_some())
         });
         let is_playing_to_answer = view.question.iter().any(|it| it.chosen.is_some());
         let is_open = !view.is_done && !has_missed && (view.task.is_some() || is_playing_to_answer);

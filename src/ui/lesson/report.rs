@@ -7,15 +7,13 @@ use std::rc::{Rc, Weak};
 use gloo_timers::callback::Timeout;
 
 use faultline_course::lesson::submission::Replay;
-use faultline_play::share::embed::messages::{Progress, ProgressScore};
+use faultline_play::share::embed::messages::ProgressScore;
 
-use crate::browser;
-use crate::route::{is_framed, query_param};
+use crate::store::frame;
 
 /// A score computation in progress. Dropping it cancels the computation.
 pub struct ScoreReport {
     replay: Replay,
-    origin: String,
     is_finished: bool,
     has_missed_goal: bool,
     slice_timer: Option<Timeout>,
@@ -29,15 +27,11 @@ impl ScoreReport {
         is_finished: bool,
         has_missed: bool,
     ) -> Option<Rc<RefCell<ScoreReport>>> {
-        let origin = query_param("origin")?;
-        if !is_framed() {
-            return None;
-        }
+        frame::host_origin()?;
+        frame::report(None);
 
-        post_progress_to_host(&origin, None);
         let report = ScoreReport {
             replay: replay(),
-            origin,
             is_finished,
             has_missed_goal: has_missed,
             slice_timer: None,
@@ -65,21 +59,10 @@ fn schedule_slice(weak: Weak<RefCell<ScoreReport>>) -> Timeout {
                     missed: report.has_missed_goal,
                     solved: report.replay.is_outage_solved(),
                 };
-                post_progress_to_host(&report.origin, Some(score));
+                frame::report(Some(score));
             }
             // If the replay fails, send nothing, so that the host keeps the previous score.
             Some(Err(_)) => {}
         }
     })
-}
-
-/// Posts the state and the score to the host.
-fn post_progress_to_host(origin: &str, score: Option<ProgressScore>) {
-    let message = Progress { state: super::task_store::frame_state(), score }.write();
-    if let (Ok(message), Ok(Some(parent))) =
-        (js_sys::JSON::parse(&message), browser::window().parent())
-    {
-        // Fails only if the origin is malformed.
-        let _ = parent.post_message(&message, origin);
-    }
 }

@@ -3,26 +3,25 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use yew::prelude::{
-    Callback, Component, Context, Event, Html, MouseEvent, Properties, SubmitEvent, html,
-};
+use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, SubmitEvent, html};
 
 use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
-    Key, LessonRef, Replay, Work, normalize_name, saved_work, with_time, write,
+    Key, LessonRef, Replay, Score, Work, normalize_name, saved_work, with_time, write,
 };
-use faultline_course::lesson::{Lesson, Screen};
-use faultline_course::store;
+use faultline_course::lesson::{Lesson, Prompt, Screen};
+use faultline_course::store::{self, Mistakes};
 use faultline_sim::tr;
 
 use crate::browser;
 use crate::files::download_text;
-use crate::route::is_framed;
+use crate::route::Entrance;
 use crate::state::Msg;
-use crate::store::{Draft, announce_change};
+use crate::store::frame::is_hosted;
+use crate::store::{Draft, announce_change, with_work};
 use crate::widgets::{Icon, render_dialog};
 
-use super::task_store::{TaskStore, with_store};
+use super::task_store::TaskStore;
 use super::{LessonMsg, LessonProps};
 
 /// Stores a learner's work on one lesson.
@@ -49,6 +48,24 @@ impl WorkStore {
         self.task.read(&self.grading_key)
     }
 
+    /// Returns the screen with which a link enters the lesson.
+    pub fn enter(&self, entrance: Entrance, work: &Work, screen: Screen) -> Screen {
+        let key = &self.grading_key;
+        match entrance {
+            Entrance::Card(index) => screen.at_card(index),
+            Entrance::Mistakes => {
+                let is_done = crate::store::get(&store::Key::done(&key.about.id)).is_some();
+                let cards = Mistakes::cards(key, work, screen.is_finished || is_done);
+                screen.repeating(cards)
+            }
+            Entrance::Questions => {
+                let is_question =
+                    |it: &usize| matches!(key.lesson.cards[*it].prompt, Prompt::Ask(_));
+                screen.repeating((0..key.lesson.cards.len()).filter(is_question).collect())
+            }
+        }
+    }
+
     pub fn save(&self, work: &Work, screen: &Screen) {
         let name = self.learner_name.as_deref().unwrap_or_default();
         self.task.save(name, &self.grading_key, work, screen);
@@ -67,8 +84,8 @@ impl WorkStore {
 
     /// Returns the name to offer for a submission.
     fn name(&self) -> Option<String> {
-        let stored = with_store(|store| {
-            if is_framed() {
+        let stored = with_work(|store| {
+            if is_hosted() {
                 store.get(store.desk(), &store::Key::submitted_name())
             } else {
                 store.name()
@@ -79,8 +96,8 @@ impl WorkStore {
 
     /// Returns the work to submit under a name. A browser without a name takes this one, whose first answers stand.
     fn claim(&self, name: &str, work: &Work) -> Work {
-        if is_framed() {
-            with_store(|store| store.note(store.desk(), &store::Key::submitted_name(), name));
+        if is_hosted() {
+            with_work(|store| store.note(store.desk(), &store::Key::submitted_name(), name));
         } else if self.name().is_none()
             && let Some(joined) = self.task.claim(name, &self.format(work), &self.grading_key)
         {
@@ -104,20 +121,20 @@ pub fn submit_dialog(
     submit_program_dialog(work_store, (work, None), on_message)
 }
 
-/// Like [`submit_dialog`], but offers the work with an earlier program that has passed as an alternative.
+/// Like [`submit_dialog`], but submits the work with an earlier program instead if that earns more points.
 pub fn submit_program_dialog(
     work_store: &Rc<WorkStore>,
-    (work, passed_work): (Work, Option<Work>),
+    (work, earlier_work): (Work, Option<Work>),
     on_message: Callback<LessonMsg>,
 ) -> Html {
     let snapshot = Shared::new((work_store.clone(), work));
-    html! { <SubmitDialog {snapshot} {passed_work} {on_message} /> }
+    html! { <SubmitDialog {snapshot} {earlier_work} {on_message} /> }
 }
 
 #[derive(Properties)]
 struct SubmitDialogProps {
     snapshot: Shared<(Rc<WorkStore>, Work)>,
-    passed_work: Option<Work>,
+    earlier_work: Option<Work>,
     on_message: Callback<LessonMsg>,
 }
 
@@ -130,12 +147,11 @@ impl PartialEq for SubmitDialogProps {
 
 struct SubmitDialog {
     name: String,
-    /// The work to submit, unless the earlier program is chosen.
-    work: Work,
-    /// Whether to submit the earlier program that has passed, instead of the one in the editor.
-    uses_passed_work: bool,
-    passed_work: Option<Work>,
-    /// The replay in progress, which computes the score.
+    /// The work as it is on the page, and then with an earlier program, if there is one.
+    candidates: Vec<Work>,
+    /// The points and the score of each candidate that has been replayed.
+    results: Vec<Result<(u64, Score), String>>,
+    /// The replay of the next candidate.
     replay: Option<Replay>,
     slice_timer: Option<Timeout>,
     submission_text: Option<Result<String, String>>,
@@ -145,7 +161,6 @@ struct SubmitDialog {
 
 enum SubmitMsg {
     CreateSubmission(String),
-    UsePassedWork(bool),
     AdvanceReplay,
     Copy,
     Copied(bool),
@@ -163,9 +178,8 @@ impl Component for SubmitDialog {
         let (work_store, work) = &*ctx.props().snapshot;
         SubmitDialog {
             name: work_store.name().unwrap_or_default(),
-            work: work.clone(),
-            uses_passed_work: false,
-            passed_work: ctx.props().passed_work.clone(),
+            candidates: [work].into_iter().chain(&ctx.props().earlier_work).cloned().collect(),
+            results: Vec::new(),
             replay: None,
             slice_timer: None,
             submission_text: None,
@@ -177,12 +191,6 @@ impl Component for SubmitDialog {
         let (work_store, _) = &*ctx.props().snapshot;
 
         match msg {
-            SubmitMsg::UsePassedWork(is_used) => {
-                self.uses_passed_work = is_used;
-                self.replay = None;
-                self.slice_timer = None;
-                self.submission_text = None;
-            }
             SubmitMsg::CreateSubmission(name) => {
                 self.name = normalize_name(&name);
                 self.submission_text = None;
@@ -192,27 +200,25 @@ impl Component for SubmitDialog {
                     return true;
                 }
 
-                let name = self.name.clone();
-                let work = self.chosen_work();
-                *work = work_store.claim(&name, work);
-                self.replay = Some(work_store.replay(work.clone()));
+                self.candidates[0] = work_store.claim(&self.name, &self.candidates[0]);
+                self.results.clear();
+                self.replay = Some(work_store.replay(self.candidates[0].clone()));
                 self.slice_timer = Some(schedule_slice(ctx));
             }
             SubmitMsg::AdvanceReplay => {
-                let Some(done) = self.replay.as_mut().and_then(Replay::advance) else {
-                    self.slice_timer = Some(schedule_slice(ctx));
-                    return false;
-                };
+                let Some(replay) = &mut self.replay else { return false };
+                if let Some(result) = replay.advance() {
+                    self.results.push(result.map(|score| (replay.points().got, score)));
+                    let is_full = self.results[0].as_ref().is_ok_and(|it| it.1.is_full());
+                    let next = self.candidates.get(self.results.len()).filter(|_| !is_full);
+                    self.replay = next.map(|work| work_store.replay(work.clone()));
+                }
 
-                self.replay = None;
-                self.slice_timer = None;
-                let now = (js_sys::Date::now() / 1e3) as i64;
-                let work = self.chosen_work().clone();
-                let text = done.map(|score| {
-                    with_time(&write(&self.name, &work_store.grading_key, &work, &score), now)
-                });
-                self.submission_text =
-                    Some(text.map_err(|why| tr!("This cannot be submitted. {why}.")));
+                self.slice_timer = self.replay.is_some().then(|| schedule_slice(ctx));
+                if self.replay.is_some() {
+                    return false;
+                }
+                self.submission_text = Some(self.write_best(work_store));
             }
             SubmitMsg::Copy => {
                 if let Some(Ok(text)) = &self.submission_text {
@@ -261,20 +267,6 @@ impl Component for SubmitDialog {
                 <p>
                     { tr!("You get a text for your assignment. It records your answers, actions and results, so that your teacher can replay them. You can submit unfinished work. If your teacher allows teams, write all names with “&” between them.") }
                 </p>
-                if ctx.props().passed_work.is_some() {
-                    <p>
-                        { tr!("The submission contains the program in the editor, which you have changed since it passed the checks.") }
-                    </p>
-                    <label class="row">
-                        <input type="checkbox" checked={self.uses_passed_work}
-                            onchange={
-                                ctx.link().callback(
-                                    |event: Event| SubmitMsg::UsePassedWork(browser::is_checked(&event))
-                                )
-                            } />
-                        { tr!("Submit the program that passed instead") }
-                    </label>
-                }
                 <form class="row name-form" {onsubmit}>
                     <label class="field"><span>{ tr!("Your name") }</span>
                         <input
@@ -287,7 +279,7 @@ impl Component for SubmitDialog {
                         />
                     </label>
                     <button type="submit" class="button main">{ tr!("Create submission") }</button>
-                    if work_store.learner_name.is_some() && !is_framed() {
+                    if work_store.learner_name.is_some() && !is_hosted() {
                         <button
                             type="button"
                             class="button quiet"
@@ -299,7 +291,7 @@ impl Component for SubmitDialog {
                 </form>
                 if self.replay.is_some() { <p role="status">{ tr!("Checking what you did…") }</p> }
                 { self.render_result(ctx) }
-                if !work.is_empty() && !is_framed() && work_store.name().is_none() {
+                if !work.is_empty() && !is_hosted() && work_store.name().is_none() {
                     <details>
                         <summary>{ tr!("Did somebody else work here before you?") }</summary>
                         <p>
@@ -331,8 +323,19 @@ impl Component for SubmitDialog {
 }
 
 impl SubmitDialog {
-    fn chosen_work(&mut self) -> &mut Work {
-        self.passed_work.as_mut().filter(|_| self.uses_passed_work).unwrap_or(&mut self.work)
+    /// Returns the index of the replayed candidate with the most points. In a tie, it is the first.
+    fn best(&self) -> usize {
+        let points = |index: &usize| self.results[*index].as_ref().ok().map(|it| it.0);
+        (0..self.results.len()).rev().max_by_key(points).unwrap_or(0)
+    }
+
+    fn write_best(&self, work_store: &WorkStore) -> Result<String, String> {
+        let best = self.best();
+        let result = self.results[best].as_ref();
+        let (_, score) = result.map_err(|why| tr!("This cannot be submitted. {why}."))?;
+
+        let text = write(&self.name, &work_store.grading_key, &self.candidates[best], score);
+        Ok(with_time(&text, (js_sys::Date::now() / 1e3) as i64))
     }
 
     fn render_result(&self, ctx: &Context<SubmitDialog>) -> Html {
@@ -343,6 +346,11 @@ impl SubmitDialog {
             Some(Err(why)) => html! { <p class="notice" role="alert">{ why }</p> },
             Some(Ok(text)) => html! {
                 <>
+                    if self.best() > 0 {
+                        <p class="notice plain" role="status">
+                            { tr!("The submission contains an earlier program of yours, because that earns more points than the one in the editor.") }
+                        </p>
+                    }
                     <label class="field"><span>{ tr!("Your submission") }</span>
                         <textarea lang="en" readonly=true rows="12" value={text.clone()} />
                     </label>

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use faultline_controller::Shared;
 use faultline_course::course::Place;
 use faultline_course::lesson::submission::{
-    CardWork, Change, Submission, for_name, is_seed_of_spelling, normalize_name,
+    CardWork, Change, LessonRef, Submission, for_name, is_seed_of_spelling, normalize_name,
 };
 use faultline_course::lesson::{Listed, Prompt, outline, read};
 use faultline_course::store::{Assignment, Key};
@@ -16,16 +16,18 @@ use faultline_kit::Lab;
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
 
-use crate::route::{is_framed, query_param};
+use crate::route::query_param;
 use crate::settings::Settings;
 use crate::state::Msg;
+use crate::store::frame::is_hosted;
 use crate::store::name::{self, NameChoice};
+use crate::store::with_work;
 use crate::text::with_markup;
 use crate::widgets::render_dialog;
 use crate::{browser, store};
 
-use super::custom::lesson_text;
-use super::task_store::{self, TaskStore, with_store};
+use super::custom::{is_custom, lesson_text};
+use super::task_store::TaskStore;
 use super::{LessonProps, classroom};
 
 /// The learner of an assigned task, and the seed derived from their name, if any.
@@ -33,6 +35,18 @@ use super::{LessonProps, classroom};
 pub struct Learner {
     pub name: String,
     pub seed: Option<u64>,
+    /// The name that has given the seed, if it has been corrected since.
+    pub earlier_name: Option<String>,
+}
+
+/// Returns the reference to a task, with the learner's seed.
+pub fn lesson_ref(LessonProps { exercise, learner, .. }: &LessonProps) -> LessonRef {
+    let id = (!is_custom(exercise)).then_some(exercise.id);
+    LessonRef {
+        seed: learner.as_ref().and_then(|it| it.seed),
+        earlier_name: learner.as_ref().and_then(|it| it.earlier_name.clone()),
+        ..LessonRef::new(id, lesson_text(exercise))
+    }
 }
 
 /// Returns whether the lesson is homework, which hides the solutions. Either the URL or the lesson's text can request
@@ -47,13 +61,13 @@ pub fn requires_learner_name(exercise: &Listed) -> bool {
     assignment_of(exercise) != Assignment::Free
 }
 
-/// Embedded homework needs no name, because the host knows the learner.
+/// Hosted homework needs no name, because the host knows the learner.
 fn assignment_of(exercise: &Listed) -> Assignment {
     if query_param("seed").as_deref() == Some("name")
         || outline(lesson_text(exercise)).seed_from_name
     {
         Assignment::Seeded
-    } else if is_homework(exercise) && !is_framed() {
+    } else if is_homework(exercise) && !is_hosted() {
         Assignment::Homework
     } else {
         Assignment::Free
@@ -119,7 +133,7 @@ impl Component for TaskPage {
             left_name: None,
             name: None,
             opening_count: 0,
-            can_store: task_store::can_store(),
+            can_store: store::can_store_work(),
             error: None,
             _listeners: store::on_change(move || link.send_message(TaskPageMsg::StoreChanged)),
         };
@@ -186,10 +200,10 @@ impl Component for TaskPage {
 impl TaskPage {
     /// Opens the task for the browser's learner, unless it needs a name and there is none.
     fn open(&mut self, props: &TaskPageProps) {
-        self.name = with_store(|store| store.name());
-        // A frame's name is only in its answers.
+        self.name = with_work(|store| store.name());
+        // A hosted task's name is only in its answers.
         let name =
-            self.name.clone().or_else(|| Some(stored_answers(props).filter(|_| is_framed())?.name));
+            self.name.clone().or_else(|| Some(stored_answers(props).filter(|_| is_hosted())?.name));
 
         let learner = match name {
             _ if !requires_learner_name(props.exercise) => Ok(None),
@@ -213,11 +227,11 @@ impl TaskPage {
         TaskPageProps { exercise, .. }: &TaskPageProps,
         learner: Option<Learner>,
     ) {
-        let owner = if is_homework(exercise) || !is_framed() { learner.as_ref() } else { None };
+        let owner = if is_homework(exercise) || !is_hosted() { learner.as_ref() } else { None };
         let store =
             TaskStore::new(exercise.id, assignment_of(exercise), owner.map(|it| it.name.clone()));
 
-        if learner.is_some() && !is_framed() {
+        if learner.is_some() && !is_hosted() {
             name::confirm_for(exercise.id);
         }
         self.screen = Screen::Task { learner, store: Shared::new(store) };
@@ -230,7 +244,7 @@ impl TaskPage {
             !name.contains(char::is_alphanumeric) && requires_learner_name(props.exercise);
         if is_missing {
             self.error = Some(tr!("write your name first").into());
-        } else if is_framed() {
+        } else if is_hosted() {
             match learner_of(props, name.into()) {
                 Ok(learner) => self.open_for(props, Some(learner)),
                 Err(why) => self.error = Some(why),
@@ -243,7 +257,7 @@ impl TaskPage {
 
     /// Follows other tabs. Returns whether anything has changed.
     fn take_up(&mut self, props: &TaskPageProps) -> bool {
-        let name = with_store(|store| store.name());
+        let name = with_work(|store| store.name());
         let has_new_name = name != self.name;
         self.name = name;
 
@@ -344,7 +358,7 @@ fn render_identity_question(ctx: &Context<TaskPage>, name: &str) -> Html {
 /// Returns whether the task is finished, and the user of this tab may be the next student at a shared computer.
 fn must_ask_identity(props: &TaskPageProps, learner: &Learner) -> bool {
     let exercise = props.exercise;
-    if is_framed() || name::is_confirmed_for(exercise.id) {
+    if is_hosted() || name::is_confirmed_for(exercise.id) {
         return false;
     }
 
@@ -364,26 +378,31 @@ fn must_ask_identity(props: &TaskPageProps, learner: &Learner) -> bool {
 
 fn stored_answers(TaskPageProps { exercise, .. }: &TaskPageProps) -> Option<Submission> {
     let key = Key::answers(exercise.id, assignment_of(exercise));
-    Submission::from_saved(&with_store(|store| store.get(store.desk(), &key))?)
+    Submission::from_saved(&with_work(|store| store.get(store.desk(), &key))?)
 }
 
-/// Returns the learner with this name. Work that has begun keeps its seed, if the grader accepts that for the name.
+/// Returns the learner with this name. Work that has begun keeps its seed, also after a correction of the name.
 fn learner_of(props: &TaskPageProps, name: String) -> Result<Learner, String> {
-    let seed = if assignment_of(props.exercise) != Assignment::Seeded {
-        None
-    } else if let Some(seed) = stored_answers(props).and_then(|it| it.about.seed)
-        && [name.clone(), browser::normalize(&name, "NFC"), browser::normalize(&name, "NFD")]
-            .iter()
-            .any(|spelling| is_seed_of_spelling(spelling, seed))
-    {
-        Some(seed)
-    } else {
-        let lesson = read(lesson_text(props.exercise), &crate::labs::loaded_labs())
-            .map_err(|why| why.to_string())?;
-        Some(for_name(&lesson, &name)?.0)
-    };
+    if assignment_of(props.exercise) != Assignment::Seeded {
+        return Ok(Learner { name, seed: None, earlier_name: None });
+    }
 
-    Ok(Learner { name, seed })
+    let LessonRef { seed, earlier_name, .. } = stored_answers(props).unwrap_or_default().about;
+    let gives_seed = |name: &String| {
+        let spellings =
+            [name.clone(), browser::normalize(name, "NFC"), browser::normalize(name, "NFD")];
+        seed.is_some_and(|seed| spellings.iter().any(|it| is_seed_of_spelling(it, seed)))
+    };
+    if gives_seed(&name) {
+        return Ok(Learner { name, seed, earlier_name: None });
+    }
+    if earlier_name.as_ref().is_some_and(gives_seed) {
+        return Ok(Learner { name, seed, earlier_name });
+    }
+
+    let lesson = read(lesson_text(props.exercise), &crate::labs::loaded_labs())
+        .map_err(|why| why.to_string())?;
+    Ok(Learner { seed: Some(for_name(&lesson, &name)?.0), name, earlier_name: None })
 }
 
 /// Renders whose work this is, why some of it no longer counts, and a warning if it cannot be stored.
@@ -396,7 +415,7 @@ pub fn render_learner(
             if let Some(name) = name.as_ref().filter(|_| learner.is_some() || !is_class) {
                 <p class="learner soft small">
                     { with_markup(msg!("Working as {name}"), &[("name", html! { <b>{ name }</b> })]) }{ " " }
-                    if !is_framed() {
+                    if !is_hosted() {
                         <button
                             type="button"
                             class="button small quiet"
@@ -426,7 +445,7 @@ fn render_change_notice(change: Change) -> Html {
 }
 
 fn render_storage_notice() -> Html {
-    let text = if browser::is_in_frame() || is_framed() {
+    let text = if browser::is_in_frame() || is_hosted() {
         tr!("This frame cannot keep your answers. Submit them before you reload or leave the page.")
     } else {
         tr!(

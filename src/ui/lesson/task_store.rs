@@ -4,42 +4,11 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use faultline_course::lesson::Screen;
 use faultline_course::lesson::submission::{self, Change, Work};
-use faultline_course::lesson::{SavedState, Screen};
-use faultline_course::store::{Assignment, Desk, Entry, Key, Store};
+use faultline_course::store::{Assignment, Desk, Entry, Key};
 
-use crate::route::{is_framed, query_param};
-use crate::store;
-
-thread_local! {
-    /// An embedded lesson's storage, initialized from the URL's `state` parameter.
-    static FRAME_STATE: Rc<RefCell<SavedState>> = Rc::new(RefCell::new(
-        query_param("state").and_then(|text| SavedState::decode(&text)).unwrap_or_default(),
-    ));
-}
-
-/// Calls a function with the store of this page's tasks.
-pub fn with_store<T>(action: impl FnOnce(&mut Store) -> T) -> T {
-    if is_framed() {
-        action(&mut Store::for_one_learner(Box::new(FRAME_STATE.with(Rc::clone))))
-    } else {
-        store::with(action)
-    }
-}
-
-/// Returns whether work in a task outlasts the page. A frame can only pass it to the `origin` of its host.
-pub fn can_store() -> bool {
-    if is_framed() {
-        query_param("origin").is_some() && query_param("remember").as_deref() != Some("off")
-    } else {
-        store::with(Store::can_store)
-    }
-}
-
-/// Serializes an embedded lesson's storage, for the `state` parameter of the next visit.
-pub fn frame_state() -> String {
-    FRAME_STATE.with(|state| state.borrow().encode())
-}
+use crate::store::{self, with_work};
 
 /// One learner's answers, screen and programs in one task.
 pub struct TaskStore {
@@ -65,7 +34,7 @@ impl TaskStore {
             id,
             assignment,
             program_owner,
-            desk: with_store(|store| store.desk()),
+            desk: with_work(|store| store.desk()),
             answers: RefCell::default(),
             programs: RefCell::default(),
             change: Cell::default(),
@@ -76,7 +45,7 @@ impl TaskStore {
     pub fn is_outdated(&self) -> bool {
         let answers = self.answers.borrow();
         let programs = self.programs.borrow();
-        with_store(|store| {
+        with_work(|store| {
             store.desk() != self.desk
                 || answers.iter().chain(programs.values()).any(|it| store.is_outdated(it))
         })
@@ -84,7 +53,7 @@ impl TaskStore {
 
     /// Returns the stored work that counts in the task, and the screen with which the task was left.
     pub fn read(&self, task: &Rc<submission::Key>) -> (Work, Screen) {
-        let stored = with_store(|store| store.read_task(self.desk, self.answers_key(), task));
+        let stored = with_work(|store| store.read_task(self.desk, self.answers_key(), task));
 
         self.answers.replace(Some(stored.entry));
         self.change.set(stored.change);
@@ -98,10 +67,14 @@ impl TaskStore {
 
     /// Stores the work of the learner with this name, and the screen.
     pub fn save(&self, name: &str, task: &submission::Key, work: &Work, screen: &Screen) {
+        if !work.is_empty() {
+            store::ask_to_persist();
+        }
+
         let mut entry = self.answers.borrow_mut();
         let entry =
             entry.get_or_insert_with(|| Entry::assumed(self.desk, self.answers_key(), None));
-        store::warn_unless(with_store(|store| store.write_task(entry, name, task, work, screen)));
+        store::warn_unless(with_work(|store| store.write_task(entry, name, task, work, screen)));
     }
 
     /// Returns the programs by the index of their card. With `starts_from_free`, an assigned task that has none for a
@@ -113,8 +86,8 @@ impl TaskStore {
     ) -> BTreeMap<usize, String> {
         let mut programs = BTreeMap::new();
         for card in 0..card_count {
-            let entry = with_store(|store| store.read(self.desk, self.program_key(card)));
-            let free = with_store(|store| store.get(self.desk, &Key::program(self.id, None, card)));
+            let entry = with_work(|store| store.read(self.desk, self.program_key(card)));
+            let free = with_work(|store| store.get(self.desk, &Key::program(self.id, None, card)));
             let text = entry.value().map(String::from).or(free.filter(|_| starts_from_free));
 
             programs.extend(text.filter(|it| !it.is_empty()).map(|text| (card, text)));
@@ -127,7 +100,7 @@ impl TaskStore {
         let mut is_saved = true;
         for (card, entry) in self.programs.borrow_mut().iter_mut() {
             if let Some(text) = programs.get(card).filter(|it| entry.value() != Some(it)) {
-                is_saved &= with_store(|store| store.write(entry, text));
+                is_saved &= with_work(|store| store.write(entry, text));
             }
         }
         store::warn_unless(is_saved);
@@ -136,12 +109,12 @@ impl TaskStore {
     /// Gives the browser a name. If that name has a desk already, adds these answers to it and returns its work.
     pub fn claim(&self, name: &str, answers: &str, task: &Rc<submission::Key>) -> Option<Work> {
         store::name::enter(name);
-        let desk = with_store(|store| store.desk());
+        let desk = with_work(|store| store.desk());
         if desk == self.desk {
             return None;
         }
 
-        with_store(|store| {
+        with_work(|store| {
             for entry in self.programs.borrow().values() {
                 if let Some(text) = entry.value() {
                     store.add(desk, entry.key(), text);
@@ -156,7 +129,7 @@ impl TaskStore {
     pub fn start_over(&self, mut drafts: Vec<Key>) {
         drafts.extend([self.answers_key(), Key::position(self.id, self.assignment)]);
         drafts.extend(self.programs.borrow().values().map(|it| it.key().clone()));
-        with_store(|store| store.start_over(self.desk, &drafts));
+        with_work(|store| store.start_over(self.desk, &drafts));
     }
 
     pub fn program_key(&self, card: usize) -> Key {

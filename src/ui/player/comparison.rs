@@ -118,7 +118,7 @@ impl Player {
 
     /// Copies an HTML snippet that embeds the comparison.
     pub fn copy_embed_snippet(&self) {
-        let url = browser::public_url(&format!("#/embed{}", self.comparison_route()));
+        let url = browser::page_url(&format!("#/embed{}", self.comparison_route()));
         let frame =
             url.map(|url| Frame { url, title: self.comparison_title(), height: FRAME_HEIGHT });
         self.copy_if_public(frame.map(|it| (SNIPPETS[0].write)(&it)), Copied::Frame);

@@ -8,31 +8,27 @@ use faultline_controller::{
     self as controller, Effect, Environment, FocusTarget, Message, Preferences,
 };
 use faultline_play::explain::announce::Level;
+use faultline_play::story::StoryProgress;
 
-use crate::browser;
 use crate::host::navigate;
 use crate::keyboard_nav::{self, FIRST_ACTION_SELECTOR, TAB_STOP_SELECTOR, selection_selector};
 use crate::remote::is_presenting;
 use crate::state::{ComparisonMsg, Dialog, Msg};
+use crate::{browser, progress};
 
 use super::panels::Panels;
 use super::{Player, Redraw, RunView};
 
-/// Storage keys: whether the learner last chose *Explore*, and whether the hint about selecting has been shown.
-const EXPLORES_KEY: &str = "explores";
+/// The storage key that says that the hint about selecting has been shown.
 const HINT_KEY: &str = "selection-hint";
 
 pub(super) const STORY_BUTTON: &str = ".story-button";
 
 pub fn stored_preferences() -> Preferences {
-    Preferences {
-        explores: browser::storage_get(EXPLORES_KEY).is_some_and(|it| it == "on"),
-        has_seen_hint: browser::storage_get(HINT_KEY).is_some(),
-    }
+    Preferences { has_seen_hint: browser::storage_get(HINT_KEY).is_some() }
 }
 
 fn store_preferences(preferences: Preferences) {
-    browser::storage_set(EXPLORES_KEY, if preferences.explores { "on" } else { "off" });
     if preferences.has_seen_hint {
         browser::storage_set(HINT_KEY, "seen");
     }
@@ -55,12 +51,24 @@ impl Player {
     pub fn send_at(&mut self, side: usize, message: Message, now_ms: f64) {
         let environment = environment(now_ms, self.announcement_level);
         let text_before = self.text_before(&message);
+        let stop_before = self.story_stop();
         for effect in self.controller.update(side, message, environment) {
             self.perform(effect, now_ms);
+        }
+
+        // Merely opening a link to a stop begins no work.
+        if let Some(stop) = self.story_stop().filter(|it| stop_before.is_some_and(|old| old != *it))
+            && !environment.is_presenting
+        {
+            progress::note_story_stop(self.session(0).lab().id, stop);
         }
         if let Some(before) = text_before {
             self.follow_text(&before);
         }
+    }
+
+    fn story_stop(&self) -> Option<usize> {
+        self.controller.story_with_bar().map(StoryProgress::position)
     }
 
     pub fn perform(&mut self, effect: Effect, now_ms: f64) {

@@ -18,7 +18,7 @@ impl Player {
             NotifyMsg::Copy(text, what) => self.copy_to_clipboard(&text, what),
             NotifyMsg::CopyLink => self.copy_link(),
             NotifyMsg::CopyComparisonLink => {
-                let url = browser::public_url(&format!("#{}", (COMPARE.get().route)(self)));
+                let url = browser::page_url(&format!("#{}", (COMPARE.get().route)(self)));
                 self.copy_if_public(url, Copied::Link);
             }
             NotifyMsg::RequestLink(_) if self.session(0).is_untouched() => {}

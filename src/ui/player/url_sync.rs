@@ -30,6 +30,7 @@ pub struct UrlState {
     /// until the user performs an action.
     pub initial_hash: Option<String>,
     initial_playhead: Playhead,
+    was_explored: bool,
     /// The display options (theme, speed and panel) in the URL that the lab was opened with.
     pub display_options: Look,
     /// Whether the next update keeps the current URL in the browser's history.
@@ -52,6 +53,7 @@ struct RunSummary {
     run: RunId,
     action_count: usize,
     playhead: Playhead,
+    is_explored: bool,
 }
 
 impl RunSummary {
@@ -60,6 +62,7 @@ impl RunSummary {
             run: controller.session(side).run_id(),
             action_count: controller.session(side).inputs().len(),
             playhead: controller.playhead(side),
+            is_explored: controller.is_exploring(),
         };
         (0..controller.runs().sides().len()).map(summary).collect()
     }
@@ -71,6 +74,7 @@ impl UrlState {
         UrlState {
             initial_hash: None,
             initial_playhead: controller.playhead(0),
+            was_explored: controller.is_exploring(),
             display_options: Look::default(),
             adds_history_entry: false,
             own_hash: browser::hash(),
@@ -115,10 +119,7 @@ impl Player {
 
         // During playback, keep the initial URL as long as the user has performed no action, so that a copy of the URL
         // also starts playing when it is opened.
-        if self.controller.playback().is_playing()
-            && self.url_state.initial_hash.is_some()
-            && self.session(0).is_untouched()
-        {
+        if self.controller.playback().is_playing() && self.untouched_hash().is_some() {
             return;
         }
 
@@ -174,13 +175,19 @@ impl Player {
         }
     }
 
+    /// Returns the hash with which the lab was opened, if the user has changed nothing but the playhead since.
+    fn untouched_hash(&self) -> Option<&String> {
+        let is_untouched = self.session(0).is_untouched()
+            && self.controller.is_exploring() == self.url_state.was_explored;
+        self.url_state.initial_hash.as_ref().filter(|_| is_untouched)
+    }
+
     /// Returns the hash that reproduces the current state, or `None` while the share chunk is still loading.
     fn current_url_hash(&self) -> Option<String> {
         if !self.controller.runs().has_single_side() {
             return Some((COMPARE.get().route)(self));
         }
-        if let Some(opened) = &self.url_state.initial_hash
-            && self.session(0).is_untouched()
+        if let Some(opened) = self.untouched_hash()
             && self.controller.playhead(0) == self.url_state.initial_playhead
         {
             return Some(opened.clone());

@@ -1,11 +1,12 @@
 //! The form that saves a story or a run as a PowerPoint file, or prints it with one page for each stop.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use yew::prelude::{Callback, Component, Context, Html, Properties, html};
 
 use faultline_diagrams::slides::deck::{self, Page};
@@ -45,6 +46,7 @@ struct DeckForm {
     is_story: bool,
     pages: Result<Rc<Vec<Page>>, String>,
     progress: Progress,
+    printed: Rc<Cell<Option<PrintedPages>>>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -109,7 +111,12 @@ impl Component for DeckForm {
         };
 
         let pages = self.pages.clone();
-        let print = move |_| _ = pages.as_ref().map(|it| print(it));
+        let printed = self.printed.clone();
+        let print = move |_| {
+            printed.take();
+            printed.set(pages.as_ref().ok().and_then(|it| PrintedPages::new(it)));
+            browser::print();
+        };
 
         html! {
             <div class="deck-form stack">
@@ -147,7 +154,12 @@ impl DeckForm {
             Some(script) if !is_story => deck::of_run(script, &url_of),
             _ => deck::of_story(sources.lab, &url_of),
         };
-        DeckForm { is_story, pages: pages.map(Rc::new), progress: Progress::Idle }
+        DeckForm {
+            is_story,
+            pages: pages.map(Rc::new),
+            progress: Progress::Idle,
+            printed: Rc::default(),
+        }
     }
 
     fn file_name(&self, ctx: &Context<DeckForm>) -> String {
@@ -174,8 +186,8 @@ impl DeckForm {
             ),
             Progress::Idle if browser::public_url("").is_err() => trn!(
                 count,
-                "The deck has {count} slide. For a link to the live run, open Faultline from a website instead of a file.",
-                "The deck has {count} slides. For links to the live run, open Faultline from a website instead of a file."
+                "The deck has {count} slide. For a link to the live run, open Faultline from a website.",
+                "The deck has {count} slides. For links to the live run, open Faultline from a website."
             ),
             Progress::Idle => trn!(
                 count,
@@ -198,19 +210,38 @@ async fn save(name: &str, pages: &[Page]) -> Option<()> {
     Some(())
 }
 
-/// Prints the pages, and then takes them out of the document, so that the next printout is that of the page again.
-fn print(pages: &[Page]) {
-    let Some(element) = add_printed_pages(pages) else { return };
-    let remove = move |_: &_| {
-        element.remove();
-        browser::set_root_attribute("data-deck", None);
-    };
-    EventListener::once(&browser::window(), "afterprint", remove).forget();
-    browser::print();
+/// The pages in the document. They stay until the user is back on the page or closes the form, so that the next printout
+/// is that of the page again. `afterprint` cannot end them, because on Android it comes before the pages are laid out.
+struct PrintedPages {
+    _listeners: [EventListener; 2],
+}
+
+impl PrintedPages {
+    fn new(pages: &[Page]) -> Option<PrintedPages> {
+        add_printed_pages(pages)?;
+        let first = EventListenerOptions::run_in_capture_phase();
+        let _listeners = ["pointerdown", "keydown"].map(|kind| {
+            EventListener::new_with_options(&browser::window(), kind, first, |_| {
+                remove_printed_pages()
+            })
+        });
+        Some(PrintedPages { _listeners })
+    }
+}
+
+impl Drop for PrintedPages {
+    fn drop(&mut self) {
+        remove_printed_pages();
+    }
+}
+
+fn remove_printed_pages() {
+    browser::query_selector(".deck-pages").inspect(|it| it.remove());
+    browser::set_root_attribute("data-deck", None);
 }
 
 /// Adds the pages to the document. While they are there, `paper.css` prints nothing else.
-fn add_printed_pages(pages: &[Page]) -> Option<Element> {
+fn add_printed_pages(pages: &[Page]) -> Option<()> {
     let section = |page: &Page| {
         let title = escape_html(&page.title);
         let link = page.url.as_deref().map(as_other_document).map(|url| {
@@ -220,7 +251,6 @@ fn add_printed_pages(pages: &[Page]) -> Option<Element> {
         format!("<section><h2>{title}</h2>{}<p>{}{link}</p></section>", page.svg, page.time)
     };
 
-    browser::query_selector(".deck-pages").inspect(|earlier| earlier.remove());
     let element = browser::document().create_element("div").ok()?;
     element.set_class_name("deck-pages");
     element.set_inner_html(&pages.iter().map(section).collect::<String>());
@@ -233,7 +263,7 @@ fn add_printed_pages(pages: &[Page]) -> Option<Element> {
 
     browser::body().append_child(&element).ok()?;
     browser::set_root_attribute("data-deck", Some(""));
-    Some(element)
+    Some(())
 }
 
 /// Adds an empty query to a URL. In a PDF, a link to the printed document itself would be a jump within the file.

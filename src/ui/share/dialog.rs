@@ -12,7 +12,7 @@ use yew::prelude::{Component, Context, Event, Html, MouseEvent, Properties, html
 use super::widgets::{
     copy_button, length_notice, qr_code, qr_code_or_text, render_readonly_text, with_url,
 };
-use super::{ShareData, file, share_url};
+use super::{ShareData, file, public_share_url, share_url};
 use crate::state::Copied;
 use crate::{browser, state};
 use embed_tab::theme_label;
@@ -289,7 +289,7 @@ impl ShareDialog {
     }
 
     fn render_qr_tab(&self, share: &ShareData) -> Html {
-        with_url(share_url(&self.chosen_link(share)), |url| match qr_code(&url) {
+        with_url(public_share_url(&self.chosen_link(share)), |url| match qr_code(&url) {
             Some(code) => html! { <>{ code }{ length_notice(&url) }</> },
             None => html! {
                 <p role="status">
@@ -304,7 +304,7 @@ impl ShareDialog {
     /// Renders a link for the presenter and a QR code for the audience.
     fn presenter_view(&self, share: &ShareData) -> Html {
         let link = self.target.link(share);
-        let run = share_url(&link);
+        let run = public_share_url(&link);
         let theme = Some("projector".to_string());
         let talk = Link { look: Look { theme, ..share.display_options.clone() }, ..link };
         let url = share_url(&talk);

@@ -6,7 +6,7 @@ use faultline_sim::{tr, trn};
 use yew::prelude::{Html, MouseEvent, html};
 
 use super::ShareData;
-use crate::browser::NoPublicUrl;
+use crate::browser::{self, NoPublicUrl};
 use crate::state::{Copied, Msg, NotifyMsg};
 
 /// URLs shorter than this many characters work everywhere.
@@ -24,6 +24,9 @@ pub(super) fn render_readonly_text(name: &'static str, text: &str) -> Html {
 pub(super) fn length_notice(url: &str) -> Html {
     let length = url.len();
     let (advice, style) = match length {
+        _ if browser::public_url("").is_err() => {
+            (tr!("this address works only on this computer"), "color:var(--fault)")
+        }
         0..SHORT_URL_CHARS => (tr!("short enough to work everywhere"), "color:var(--good)"),
         SHORT_URL_CHARS..HASH_MAX => {
             (tr!("some programs cut off links this long"), "color:var(--fault)")

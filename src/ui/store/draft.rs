@@ -3,7 +3,7 @@
 use faultline_course::store::{Entry, Key};
 use faultline_kit::Setup;
 
-use crate::store;
+use crate::store::{self, frame};
 use crate::text::{is_same_text, merge_lines};
 
 /// The text of an editor.
@@ -34,21 +34,27 @@ impl Draft {
 
     /// Stores the editor's text. Returns false if the browser has refused it.
     pub fn save(&mut self, text: &str) -> bool {
-        if is_same_text(text, &self.base) {
+        let is_saved = if is_same_text(text, &self.base) {
             self.remove();
-            return true;
-        }
-        store::with(|store| store.write(&mut self.entry, text))
+            true
+        } else {
+            store::ask_to_persist();
+            store::with_work(|store| store.write(&mut self.entry, text))
+                && (!frame::is_hosted() || frame::is_kept())
+        };
+
+        frame::report(None);
+        is_saved
     }
 
     /// Removes edits that are now stored as a program or a design.
     pub fn remove(&mut self) {
-        store::with(|store| store.clear(&mut self.entry));
+        store::with_work(|store| store.clear(&mut self.entry));
     }
 
     /// Removes the edits, and keeps them as another version.
     pub fn set_aside(&mut self) {
-        store::with(|store| store.keep_version(store.desk(), self.key(), self.text()));
+        store::with_work(|store| store.keep_version(store.desk(), self.key(), self.text()));
         self.remove();
     }
 
@@ -67,7 +73,7 @@ impl Draft {
 
     /// Reads the edits again if another tab has changed them or the learner. Returns whether it did.
     pub fn take_up(&mut self) -> bool {
-        let is_outdated = store::with(|store| store.is_outdated(&self.entry));
+        let is_outdated = store::with_work(|store| store.is_outdated(&self.entry));
         if is_outdated {
             self.entry = read(self.key().clone());
         }
@@ -76,5 +82,5 @@ impl Draft {
 }
 
 fn read(key: Key) -> Entry {
-    store::with(|store| store.read(store.desk(), key))
+    store::with_work(|store| store.read(store.desk(), key))
 }

@@ -1,6 +1,8 @@
 //! The page's [`Store`] of work, over the browser's local storage. Preferences do not go through it.
 
 mod draft;
+pub mod frame;
+mod local;
 pub mod name;
 mod text_area;
 mod versions;
@@ -10,12 +12,14 @@ use std::cell::RefCell;
 use gloo_events::EventListener;
 use web_sys::Event;
 
-use faultline_course::store::{Key, Storage, Store};
+use faultline_course::store::{Key, Store};
 use faultline_sim::tr;
 
 use crate::browser;
 
 pub use draft::Draft;
+use local::LocalStorage;
+pub use local::ask_to_persist;
 pub use text_area::StoredTextArea;
 pub use versions::OtherVersion;
 
@@ -26,33 +30,19 @@ thread_local! {
     static STORE: RefCell<Store> = RefCell::new(Store::open(Box::new(LocalStorage)));
 }
 
-struct LocalStorage;
-
-impl Storage for LocalStorage {
-    fn get(&self, key: &str) -> Option<String> {
-        browser::storage_get(key)
-    }
-
-    fn set(&self, key: &str, value: &str) -> bool {
-        browser::try_storage_set(key, value)
-    }
-
-    fn remove(&self, key: &str) {
-        browser::storage_remove(key);
-    }
-
-    fn keys(&self) -> Vec<String> {
-        browser::storage_keys()
-    }
-
-    fn compose(&self, name: &str) -> String {
-        browser::normalize(name, "NFC")
-    }
-}
-
 /// Calls a function with the store.
 pub fn with<T>(action: impl FnOnce(&mut Store) -> T) -> T {
     STORE.with_borrow_mut(action)
+}
+
+/// Calls a function with the store of this page's answers and texts: the host's, if it has one.
+pub fn with_work<T>(action: impl FnOnce(&mut Store) -> T) -> T {
+    if frame::is_hosted() { action(&mut frame::open()) } else { with(action) }
+}
+
+/// Returns whether new answers and texts would outlast the page.
+pub fn can_store_work() -> bool {
+    if frame::is_hosted() { frame::is_kept() } else { with(Store::can_store) }
 }
 
 /// Returns a value of the current learner.

@@ -44,7 +44,11 @@ fn remember(key: &str) {
 }
 
 fn session_storage() -> Option<web_sys::Storage> {
-    if browser::is_in_frame() { None } else { browser::window().session_storage().ok().flatten() }
+    if store::local::is_allowed() {
+        browser::window().session_storage().ok().flatten()
+    } else {
+        None
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -85,7 +89,7 @@ pub fn NameChoice(NameChoiceProps { name, on_close, on_leave }: &NameChoiceProps
             </label>
             if *is_missing { <p class="notice" role="alert">{ tr!("Write your name first.") }</p> }
             <p class="soft">
-                { tr!("A correction applies to all of your tasks, and keeps your work. To add a partner to all of them, write both names with “&” between them. A task whose random seed came from the old name starts again.") }
+                { tr!("A correction applies to all of your tasks, and keeps your work. To add a partner to all of them, write both names with “&” between them.") }
             </p>
             <p class="soft">
                 { tr!("To work with a partner on one task only, choose “I am someone else” and enter both names. Switch back to your own name in the same way.") }

@@ -32,9 +32,9 @@ pub fn OtherVersion(
         }
     });
 
-    let desk = store::with(|store| store.desk());
+    let desk = store::with_work(|store| store.desk());
     let oldest = |key: &Key| {
-        let versions = store::with(|store| store.versions(desk, key));
+        let versions = store::with_work(|store| store.versions(desk, key));
         versions.into_iter().find(|it| it != text.as_str()).map(|it| (key.clone(), it))
     };
     let Some((key, version)) = keys.iter().find_map(oldest) else { return html! {} };
@@ -43,7 +43,7 @@ pub fn OtherVersion(
         let key = key.clone();
         let version = version.clone();
         Callback::from(move |_: MouseEvent| {
-            store::with(|store| store.discard_version(desk, &key, &version));
+            store::with_work(|store| store.discard_version(desk, &key, &version));
             update.force_update();
         })
     };
@@ -52,7 +52,7 @@ pub fn OtherVersion(
         let on_switch = on_switch.clone();
         let discard = discard.clone();
         move |event: MouseEvent| {
-            store::with(|store| store.keep_version(desk, &key, &text));
+            store::with_work(|store| store.keep_version(desk, &key, &text));
             discard.emit(event);
             on_switch.emit(version.clone());
         }

@@ -11,7 +11,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
 use crate::chunk::loading_view;
-use crate::route::{card_hash, course_hash};
+use crate::route::{Entrance, course_hash};
 use crate::widgets::{Icon, render_prose};
 use crate::{labs, store};
 
@@ -51,7 +51,7 @@ fn PathEnding(EndingProps { path, progress }: &EndingProps) -> Html {
             <section class="to-repeat">
                 <h4>{ tr!("What to repeat") }</h4>
                 if to_repeat.is_empty() {
-                    <p class="soft">{ tr!("Your saved work has no wrong first answers and no shown solutions.") }</p>
+                    <p class="soft">{ tr!("Your saved work has no wrong first answers, shown solutions or skipped tasks.") }</p>
                 }
                 <>{ for to_repeat.into_iter().map(|it| render_repeat_link(it, progress)) }</>
             </section>
@@ -105,7 +105,7 @@ fn render_recaps(group: &Group, reviews: &[LessonReview], open: bool) -> Html {
                 <dt>{ translate(lab.title) }</dt>
                 for line in &review.recap { <dd>{ render_prose(line) }</dd> }
                 <dd class="revise">
-                    <a href={format!("#{}", card_hash(review.lesson.id, 0))}>
+                    <a href={format!("#{}", Entrance::Questions.hash(review.lesson.id))}>
                         { tr!("Questions: {title}", title = translate(review.lesson.title)) }
                     </a>
                     if let Some(item) = practice { <a href={item.address()}>{ translate(item.title()) }</a> }
@@ -118,17 +118,19 @@ fn render_recaps(group: &Group, reviews: &[LessonReview], open: bool) -> Html {
 
 fn render_repeat_link(review: &LessonReview, progress: &Record) -> Html {
     let item = Item::Task(review.lesson);
-    let Mistakes { wrong_answers: wrong, shown_solutions: shown } = review.mistakes;
+    let Mistakes { wrong_answers: wrong, shown_solutions: shown, skipped_tasks: skipped } =
+        review.mistakes;
     let notes = [
         (wrong > 0)
             .then(|| trn!(wrong, "{wrong} wrong first answer", "{wrong} wrong first answers")),
         (shown > 0).then(|| trn!(shown, "{shown} solution shown", "{shown} solutions shown")),
+        (skipped > 0).then(|| trn!(skipped, "{skipped} task skipped", "{skipped} tasks skipped")),
         progress.is_mastered(item).then(|| tr!("now mastered").into()),
     ];
 
     let note = notes.into_iter().flatten().reduce(|first, second| tr!("{first}, {second}"));
     let icon = if progress.is_mastered(item) { Icon::Check } else { Icon::Restart };
-    let href = format!("#{}", card_hash(review.lesson.id, review.first_mistake.unwrap_or(0)));
+    let href = format!("#{}", Entrance::Mistakes.hash(review.lesson.id));
     render_item_link(item, href, icon, &note.unwrap_or_default())
 }
 

@@ -13,7 +13,6 @@ use yew::prelude::*;
 
 use faultline_controller::Shared;
 use faultline_course::course::Item;
-use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{Lesson, RoundPlayer};
 use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Wording, line_of};
 use faultline_kit::Lab;
@@ -23,7 +22,7 @@ use super::classroom::{self, Classroom, ClassroomMsg};
 use super::custom::lesson_text;
 use super::report::ScoreReport;
 use super::submission::{WorkStore, submit_dialog};
-use super::{HEADING_SELECTOR, LessonMsg, LessonProps, assign_hash};
+use super::{HEADING_SELECTOR, LessonMsg, LessonProps, assign_hash, task_page};
 use crate::chunk::chunk;
 use crate::route::{is_framed, practice_hash};
 use crate::widgets::Icon;
@@ -140,13 +139,10 @@ impl Component for Practice {
     type Properties = PracticeProps;
 
     fn create(ctx: &Context<Practice>) -> Practice {
-        let PracticeProps { page: LessonProps { exercise, learner, .. }, round } = ctx.props();
-        let about = LessonRef {
-            seed: learner.as_ref().and_then(|it| it.seed),
-            ..LessonRef::new(None, lesson_text(exercise))
-        };
+        let PracticeProps { page: LessonProps { learner, .. }, round } = ctx.props();
+        let about = task_page::lesson_ref(&ctx.props().page);
         let store = Rc::new(WorkStore::new(&ctx.props().page, about, Lesson::from_round(round)));
-        let classroom = classroom::is_enabled().then(Classroom::default);
+        let classroom = classroom::is_enabled().then(|| Classroom::resume(0));
 
         let (work, screen) = if classroom.is_some() { Default::default() } else { store.load() };
         let player = RoundPlayer::resume(round, work, screen);

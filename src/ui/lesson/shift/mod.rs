@@ -25,7 +25,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::{Interval, Timeout};
 use yew::prelude::{Callback, Component, Context, Html, html};
 
-use faultline_course::lesson::submission::{LessonRef, Work};
+use faultline_course::lesson::submission::Work;
 use faultline_course::lesson::{self, Lesson, ShiftRecord};
 use faultline_course::outage::{
     Briefing, Dashboard, Debrief, OnCallShift, Outage, ShiftEnd, ShiftLink, SystemMap,
@@ -158,8 +158,7 @@ impl Component for OnCallPage {
         let text = custom::lesson_text(exercise);
         let lesson = lesson::read(text, &[lab]);
         let mut lesson = lesson.unwrap_or_else(|why| panic!("{}: {why}", exercise.id));
-        let mut about = LessonRef::new((!custom::is_custom(exercise)).then_some(exercise.id), text);
-        about.seed = learner.as_ref().and_then(|it| it.seed);
+        let about = task_page::lesson_ref(ctx.props());
 
         let query = pairs(browser::hash().split_once('?').unwrap_or_default().1);
         let change = page_me::link_change();
@@ -466,7 +465,7 @@ fn outage_route(props: &LessonProps) -> String {
 }
 
 fn copy_route(ctx: &Context<OnCallPage>, hash: &str) {
-    let url = match browser::public_url(&format!("#{hash}")) {
+    let url = match browser::page_url(&format!("#{hash}")) {
         Ok(url) => url,
         Err(why) => return ctx.link().send_message(Msg::SetNotice(Some(why.advice().into()))),
     };

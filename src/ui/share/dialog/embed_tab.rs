@@ -49,11 +49,11 @@ impl ShareDialog {
             }
         };
         let code = match generator {
-            Some(generator) => with_url(browser::public_url("embed.js"), |url| {
+            Some(generator) => with_url(browser::page_url("embed.js"), |url| {
                 let setup = render_readonly_text(tr!("Set-up"), &generator.setup(&url));
                 render_code(generator.how, setup, generator.wrap(&block), html! {}, Copied::Code)
             }),
-            None => with_url(browser::public_url(&preview), |url| {
+            None => with_url(browser::page_url(&preview), |url| {
                 let snippet = &SNIPPETS[self.snippet_index];
                 let length = length_notice(&url);
                 let frame = Frame { url, title: share.title.clone(), height: self.height() };

@@ -45,27 +45,31 @@ fn link(slide: &Section) -> Option<&str> {
 
 #[test]
 fn a_story_is_saved_and_printed_from_the_teachers_notes() {
-    let page = Page::open("#/teach/raft");
+    let page = Page::open_on_website("#/teach/raft");
     let slides = save_slides(&page, "raft-story.pptx");
     let sentences = crate::talks::raft_sentences();
 
-    assert_eq!(slides.iter().filter_map(title).collect::<Vec<_>>(), sentences);
-    for (stop, slide) in (1..).zip(&slides) {
+    let titles: Vec<String> = slides.iter().filter_map(title).collect();
+    assert!(titles[0].starts_with("Raft: "), "{}", titles[0]);
+    assert_eq!(titles[1..], sentences);
+    for (stop, slide) in (0..).zip(&slides) {
         assert!(description(slide).unwrap().contains("n5, follower"), "{stop}");
         assert!(link(slide).unwrap().ends_with(&format!("/#/lab/raft?stop={stop}")), "{stop}");
     }
 
-    page.eval("(window.print = () => {}, 0)");
+    // Android ends the call, and says so, before it lays out the pages.
+    page.eval("(window.print = () => dispatchEvent(new Event('afterprint')), 0)");
     page.click("Print slides…");
-    assert_eq!(printed_page_count(&page, A4_INCHES), sentences.len() as u64);
+    assert_eq!(printed_page_count(&page, A4_INCHES), slides.len() as u64);
 
+    page.press_key("Shift");
     assert_eq!(page.eval("!document.querySelector('.deck-pages')"), true, "the notes print again");
 
     page.click("Print slides…");
     let pdf = page.send_cdp_command("Page.printToPDF", serde_json::json!({}));
     assert_eq!(page.eval(&format!("atob({}).includes('/lab/raft?stop=16)')", pdf["data"])), true);
 
-    page.goto_url(link(&slides[4]).unwrap());
+    page.goto_url(link(&slides[5]).unwrap());
     page.wait_for_text(&sentences[4]);
 }
 
@@ -78,11 +82,11 @@ fn captions_with_markup_stay_text_in_a_deck() {
     page.choose_menu_item("Share", "Slides…");
 
     let slides = save_slides(&page, "bully-run.pptx");
-    assert_eq!(slides.iter().filter_map(title).collect::<Vec<_>>(), [caption]);
+    assert_eq!(slides.iter().filter_map(title).collect::<Vec<_>>()[1..], [caption]);
 
     page.eval("(window.print = () => {}, 0)");
     page.click("Print slides…");
-    assert_eq!(page.eval("document.querySelector('.deck-pages h2').textContent"), caption);
+    assert_eq!(page.eval("document.querySelectorAll('.deck-pages h2')[1].textContent"), caption);
 }
 
 #[test]
@@ -104,12 +108,12 @@ fn a_saved_picture_has_its_icons_in_place() {
 
 #[test]
 fn the_links_of_a_deck_have_its_language() {
-    let page = Page::open("#/lab/bully?lang=zh-CN");
+    let page = Page::open_on_website("#/lab/bully?lang=zh-CN");
     page.eval("(window.print = () => {}, 0)");
     page.choose_menu_item("分享", "幻灯片…");
     page.click("打印幻灯片…");
     page.wait_until(
         "the link",
-        "document.querySelector('.deck-pages a')?.href.endsWith('?stop=1&lang=zh-CN')",
+        "document.querySelector('.deck-pages a')?.href.endsWith('?stop=0&lang=zh-CN')",
     );
 }

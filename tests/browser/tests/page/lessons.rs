@@ -94,7 +94,7 @@ fn a_lesson_can_be_completed_by_keyboard_on_a_desktop() {
     page.wait_for_text("Break the tie");
     assert_eq!(page.eval("document.querySelector('.undo').disabled"), true);
     page.set_value("Shortest election timeout ms", "400");
-    page.wait_for_text("is greater than");
+    page.wait_for_text("must not be greater than");
     page.set_value("Longest election timeout ms", "400");
     page.wait_for_text("one server usually asks first");
     assert_eq!(page.eval("!document.querySelector('.ending')"), true, "it is a step of its own");
@@ -151,7 +151,7 @@ fn challenge_solution_is_accepted_after_passing_with_other_seeds() {
 
 #[test]
 fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
-    let page = Page::open("#/learn/leader-in-the-minority");
+    let page = Page::open_on_website("#/learn/leader-in-the-minority");
     page.emulate_media("prefers-reduced-motion", "reduce");
     page.choose_menu_item("Menu", "In class…");
     page.wait_until("the wall", "document.documentElement.dataset.theme === 'projector'");
@@ -169,6 +169,8 @@ fn classroom_mode_supports_two_voting_rounds_with_a_presentation_remote() {
     page.wait_for_text("Talk about it with your neighbour");
     page.press_key("3");
     page.set_value("Votes for answer 3", "17");
+    page.reload();
+    page.wait_for_text("Talk about it with your neighbour");
     assert!(!page.text().contains("Both n1 and n5"), "nobody sees the answer yet");
     page.eval("(document.querySelector('.hands input').focus(), 0)");
     page.press_key("ArrowRight");
@@ -242,6 +244,21 @@ fn looking_changes_no_path_and_a_double_click_skips_nothing() {
         page.wait_for_next_frame();
     }
     assert_eq!(page.text_of("#lesson-heading"), "Your own cut");
+
+    page.goto("#/lab/paxos?stop=1");
+    page.click("Next");
+    page.wait_until("the next stop", "location.hash.endsWith('stop=2')");
+    page.goto("#/");
+    page.wait_until("the story", "document.querySelector('.way').hash === '#/lab/paxos?stop=2'");
+    assert!(page.text_of(".paths [aria-current]").starts_with("A first hour"));
+    assert!(page.text_of("#course-raft").contains("Begun"));
+
+    page.click("Recap and practice");
+    page.wait_for_text("1 wrong first answer, 1 task skipped");
+    page.click("The leader in the minority Raft…");
+    page.wait_for_text("How many can fail?");
+    page.click("Skip…");
+    submit_answer(&page, "n1 and a new leader", "You were right");
 }
 
 #[test]

@@ -20,6 +20,7 @@ mod figures;
 mod first_minutes;
 mod fuzz;
 mod generators;
+mod grading_page;
 mod hands;
 mod harness;
 mod heavy_traffic;

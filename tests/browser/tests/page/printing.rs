@@ -45,7 +45,7 @@ fn a_lab_prints_on_one_sheet_with_a_qr_code() {
     for route in
         ["#/lab/raft?seed=42&at=300".to_string(), format!("#/lab/bully?f={acts}~e@12000&at=400")]
     {
-        let page = Page::open(&route);
+        let page = Page::open_on_website(&route);
         page.wait_until(
             "what draws the code to be fetched",
             // If the build is split into chunks, wait for the chunk that draws the QR code.
@@ -111,4 +111,20 @@ fn table_view_prints_in_full() {
         "[...document.querySelectorAll('dialog .scroll')].filter(part => part.scrollWidth > part.clientWidth + 1 && getComputedStyle(part).overflowX !== 'visible').length",
     );
     assert_eq!(cut, 0, "nothing is cut off at the edge of the paper");
+}
+
+#[test]
+fn a_printout_does_not_say_that_a_part_is_loading() {
+    let page = Page::open("#/about");
+    page.eval(
+        "void (window.fetch = (fetch => (url, ...rest) => \
+        /inside[.]wasm/.test(url) ? new Promise(() => {}) : fetch(url, ...rest))(fetch))",
+    );
+    page.goto("#/lab/raft?seed=1");
+    page.wait_for_control("Play");
+
+    page.eval("(matchMedia('print').onchange = it => it.matches && (window.sheet = document.body.innerText), 0)");
+    printed_page_count(&page, A4_INCHES);
+    let sheet = page.eval("window.sheet").to_string();
+    assert!(sheet.contains("Actions") && !sheet.contains("Loading"), "{sheet}");
 }

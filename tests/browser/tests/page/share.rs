@@ -3,7 +3,7 @@
 use browser::Page;
 
 fn open_share_dialog() -> Page {
-    let page = Page::open("#/lab/raft?seed=42");
+    let page = Page::open_on_website("#/lab/raft?seed=42");
     kill_the_leader(&page);
     page.open_share();
     page.wait_until("the dialog", "!!document.querySelector('.share textarea')");
@@ -135,7 +135,7 @@ fn the_link_length_notice_is_coloured_by_severity() {
         ("#/lab/bully?seed=1", "short enough to work everywhere", "--good"),
         (long.as_str(), "some programs cut off links this long", "--fault"),
     ] {
-        let page = Page::open(place);
+        let page = Page::open_on_website(place);
         page.open_share();
         page.wait_for_text(words);
         let is_so = format!(
@@ -373,7 +373,7 @@ fn the_share_dialog_works_by_keyboard() {
 
 #[test]
 fn projector_link_preserves_playback_speed_and_has_a_fullscreen_qr_code() {
-    let page = Page::open("#/lab/raft?seed=3");
+    let page = Page::open_on_website("#/lab/raft?seed=3");
     page.click("Play");
     page.click("Pause");
     page.open_share();

@@ -28,7 +28,7 @@ fn every_sharing_method_reproduces_the_run_from_any_playback_position() {
     let prepared: Script = SCHEDULED_ACTIONS_SCRIPT.parse().expect("it is a script");
     let prepared = run_script(&prepared, Limits::default()).expect("it starts").digest;
 
-    let page = Page::open(SCHEDULED_ACTIONS_ROUTE);
+    let page = Page::open_on_website(SCHEDULED_ACTIONS_ROUTE);
     let before = share_by_every_method(&page, "before");
     advance_to(&page, 1.2);
     page.kill(3);

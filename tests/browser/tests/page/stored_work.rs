@@ -151,8 +151,18 @@ fn a_design_outlasts_the_story_and_the_visit() {
 }
 
 #[test]
-fn a_task_says_at_once_that_it_cannot_keep_answers() {
+fn a_plain_frame_keeps_its_answers_across_a_reload() {
     let page = Page::open(&format!("#/embed{}", lesson_route()));
+    begin_homework(&page, "Zoë");
+    answer(&page, "The highest");
+
+    page.reload();
+    page.wait_for_text("You were right");
+}
+
+#[test]
+fn a_task_says_at_once_that_it_cannot_keep_answers() {
+    let page = Page::open(&format!("#/embed{}&remember=off", lesson_route()));
     page.wait_for_text("This frame cannot keep your answers");
 
     page.goto(&format!("#/embed{}&origin=*", lesson_route()));
@@ -169,7 +179,7 @@ fn a_task_says_at_once_that_it_cannot_keep_answers() {
 
 #[test]
 fn a_teachers_lesson_outlasts_the_page() {
-    let page = Page::open("#/grade");
+    let page = Page::open_on_website("#/grade");
     page.set_value("Task", "own");
     page.set_value("Lesson or challenge text", LESSON);
     page.reload();

@@ -45,22 +45,10 @@ fn a_challenge_is_solved_submitted_and_graded() {
 
     let cells = grade_table_cells(&page);
     let task = "What goes first?";
-    assert_eq!(
-        cells[..7],
-        ["Ada <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "right", "Bob <b>Lovelace</b>"]
-    );
-    assert_eq!(cells[12..18], ["Bob <b>Lovelace</b>", task, "", "2 of 2", "4 of 4", "wrong"]);
-
-    page.click("Clear");
-    page.eval(&format!(
-        "(() => {{ const dataTransfer = new DataTransfer(); \
-         dataTransfer.items.add(new File([{text:?}], 'ada.txt')); \
-         dataTransfer.items.add(new File(['I was ill.'], 'bob.txt')); \
-         document.querySelector('.grade-in').dispatchEvent(new DragEvent('drop', {{ dataTransfer, bubbles: true, cancelable: true }})) }})()"
-    ));
-
-    page.wait_for_text("1 of 2 match their replay.");
-    page.wait_for_text("bob.txt: it contains no submission");
+    assert_eq!(cells[..2], ["Ada <b>Lovelace</b>", "6 of 6"]);
+    assert_eq!(cells[3..9], [task, "", "2 of 2", "4 of 4", "right", "Bob <b>Lovelace</b>"]);
+    assert_eq!(cells[12..14], ["Bob <b>Lovelace</b>", ""]);
+    assert_eq!(cells[15..20], [task, "", "2 of 2", "4 of 4", "wrong"]);
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -79,7 +67,7 @@ fn only_a_lesson_in_its_own_field_is_a_key() {
     page.set_value("Your own lesson", quiz);
     page.click("Use it as the key");
     page.wait_for_text("Without a grade: 1.");
-    assert_eq!(grade_table_cells(&page)[..3], ["Zoë Müller", "Quiz one", "1 of 1"]);
+    assert_eq!(grade_table_cells(&page)[..2], ["Zoë Müller", "1 of 1"]);
 
     // A corrected key keeps the choices for the gradebook.
     page.set_value("Out of", "20");
@@ -112,7 +100,7 @@ fn learner_progress_persists_across_reloads_until_deleted() {
 
 #[test]
 fn seed_can_be_derived_from_the_learner_name() {
-    let page = Page::open("#/grade");
+    let page = Page::open_on_website("#/grade");
     page.set_value("Task", "nobody-leads");
     page.click(
         "Derive the seed from each learner's name: runs differ, so copied solutions may fail",
@@ -128,7 +116,20 @@ fn seed_can_be_derived_from_the_learner_name() {
     page.wait_for_text("Leave five healthy servers");
 
     let text = submission_text(&page, "Ada Lovelace");
-    assert!(text.contains("[seed: "), "{text}");
+    let seed = text.lines().find(|it| it.starts_with("[seed: ")).expect("it has a seed");
+
+    page.press_key("Escape");
+    page.click("n1…");
+    page.press_key("p");
+    page.press_key("Shift+P");
+    page.wait_for_text("This goal was not reached");
+    page.click("Not you?");
+    page.set_value("Your name", "Ada King");
+    page.click("Correct my name");
+    page.wait_for_text("Working as Ada King");
+
+    let corrected = submission_text(&page, "Ada King");
+    assert!(corrected.contains(seed) && corrected.contains("partition"), "{corrected}");
     assert_eq!(page.console_errors(), Vec::<String>::new());
 }
 
@@ -153,7 +154,7 @@ fn the_form_gives_a_link_only_for_a_valid_text_and_leaves_out_its_solution() {
     let text = include_str!("../../../grading/homework-with-seed.txt");
     let solution = text.lines().position(|it| it.starts_with("solution")).expect("it has one");
     let link = "[...document.querySelectorAll('input')].find(it => it.value.includes('#/learn'))";
-    let page = Page::open("#/grade");
+    let page = Page::open_on_website("#/grade");
     page.set_value("Task", "own");
 
     page.set_value(
@@ -166,11 +167,20 @@ fn the_form_gives_a_link_only_for_a_valid_text_and_leaves_out_its_solution() {
     page.set_value("Lesson or challenge text", text);
     page.wait_until("the link", link);
     assert_eq!(page.eval(&format!("{link}.value.includes('solution')")), false);
+
+    let plain = text.replace("seed from name\n", "");
+    let with_option = format!("{link}?.value.endsWith('&seed=name')");
+    page.set_value("Lesson or challenge text", &plain);
+    page.wait_until("a link without the option", &format!("{with_option} === false"));
+    page.click("Derive the seed…");
+    page.wait_until("the option", &with_option);
+    page.set_value("Lesson or challenge text", &plain.replace("Open the", "Trip the"));
+    page.wait_until("the edit", &format!("{with_option} && {link}.value.includes('Trip%20the')"));
 }
 
 #[test]
 fn own_homework_with_a_seed_from_the_name_starts_as_a_link_and_in_a_frame() {
-    let page = Page::open("#/grade");
+    let page = Page::open_on_website("#/grade");
     page.set_value("Task", "own");
     page.set_value(
         "Lesson or challenge text",
@@ -183,8 +193,8 @@ fn own_homework_with_a_seed_from_the_name_starts_as_a_link_and_in_a_frame() {
 
     let route = page.eval(&format!("{link}.value.split('#')[1]"));
     let route = route.as_str().expect("the route is a string");
-    for prefix in ["#", "#/embed"] {
-        page.goto(&format!("{prefix}{route}"));
+    for (prefix, host) in [("#", ""), ("#/embed", "&origin=*")] {
+        page.goto(&format!("{prefix}{route}{host}"));
         page.wait_for_text("Write your name");
         page.set_value("Your name", "Ada Lovelace");
         page.click("Begin");
@@ -263,7 +273,7 @@ fn a_moodle_archive_is_graded_into_a_gradebook_csv() {
 
 #[test]
 fn homework_mode_hides_solutions_and_saves_progress_per_learner() {
-    let page = Page::open("#/learn/what-goes-first");
+    let page = Page::open_on_website("#/learn/what-goes-first");
     page.set_viewport_size(1440, 1000);
     page.choose_menu_item("Menu", "Share, embed or package");
 

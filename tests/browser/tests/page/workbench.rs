@@ -305,6 +305,18 @@ fn an_assignment_is_checked_solved_saved_and_submitted() {
         "the hand-in",
         "/(?=[^]*# latest)[^]*seeds: 21 of 21/.test(document.querySelector('dialog textarea')?.value)",
     );
+
+    // An edit that breaks the program costs no points.
+    page.press_key("Escape");
+    focus_editor(&page);
+    page.type_text("def\n");
+    page.choose_menu_item("Menu", "Submit");
+    page.click("Create submission");
+    page.wait_for_text("The submission contains an earlier program of yours");
+    page.wait_until(
+        "the earlier program",
+        "document.querySelector('dialog textarea').value.includes('seeds: 21 of 21')",
+    );
 }
 
 #[test]

@@ -135,6 +135,25 @@ fn a_package_with_several_tasks_resumes_each_and_reports_their_mean() {
     learner.wait_for_lesson_text("You were right");
 }
 
+#[test]
+fn a_package_keeps_a_program_that_was_not_run() {
+    let learner =
+        Learner::with_scorm_again_runtime(vec![built_in_item("one-recovery-per-crash", true)]);
+    let editor = "frames[0]?.frames[0]?.document.querySelector('.cm-content')";
+    let state = "API.LMSGetValue('cmi.suspend_data')";
+    learner.open_item(1, "Run my code");
+    learner.page.wait_until("the editor", editor);
+    learner.page.eval(&format!("(window.untouched = {state}, {editor}.focus())"));
+
+    learner.page.type_text("#");
+    learner.page.wait_until("the edit is stored", &format!("{state} !== untouched"));
+    let edited = learner.page.eval(&format!("{editor}.firstChild.textContent"));
+    learner.leave_package();
+
+    learner.open_item(1, "Run my code");
+    learner.page.wait_until("the edit", &format!("{editor}?.firstChild.textContent === {edited}"));
+}
+
 /// A lesson that reports its opening state, and then whatever the test tells it to.
 const MOCK_LESSON_HTML: &str = r#"<!doctype html><title>lesson</title><script>
   const opening = new URLSearchParams(location.hash.split("?")[1]).get("state") ?? "new";
@@ -214,10 +233,10 @@ fn a_course_reports_its_total_and_says_what_the_platform_cannot_keep() {
     learner.report(3_000, 1);
     assert!(learner.storage_notice().contains("no room for your latest work"));
     learner.leave_package();
-    assert_eq!(result(), ["incomplete", "43"]);
+    assert_eq!(result(), ["incomplete", "43.75"]);
 
     learner.page.eval("visit()");
-    learner.wait_for_text("All tasks: 43 %.");
+    learner.wait_for_text("All tasks: 43.75 %.");
     learner.choose_task(1);
     assert_eq!(learner.opening_length(), 3_000);
     for index in 1..4 {
