@@ -145,11 +145,10 @@ fn a_text_that_the_submissions_release_never_had_gives_no_grade() {
 #[test]
 fn a_task_is_marked_by_the_text_that_most_students_name() {
     let earlier = include_str!("../../released/f50af13d7/submissions/nobody-leads.txt");
-    let manual = include_str!("../../../docs/grading.md");
+    let current = include_str!("../../released/df819db2c/submissions/nobody-leads.txt");
     let graded = |earlier_names: &[&str], current_names: &[&str]| {
         let earlier = earlier_names.iter().map(|name| earlier.replace("Ada Lovelace", name));
-        let current =
-            current_names.iter().map(|name| manual.replace("Ada Lovelace]", &format!("{name}]")));
+        let current = current_names.iter().map(|name| current.replace("Ada Lovelace", name));
         let texts: Vec<String> = earlier.chain(current).collect();
         grade_files(&texts.iter().map(|it| ("work.txt", it.as_bytes())).collect::<Vec<_>>())
     };
@@ -160,6 +159,12 @@ fn a_task_is_marked_by_the_text_that_most_students_name() {
 
     assert_eq!(points(&graded(&["Al"], &["Cy"])), [None, Some(5)]);
     assert_eq!(points(&graded(&["Al", "Al", "Al"], &["Cy"])), [None, None, None, Some(5)]);
+}
+
+#[test]
+fn the_manuals_submission_earns_its_points() {
+    let manual = include_str!("../../../docs/grading.md");
+    assert_eq!(points(&grade_files(&[("work.txt", manual.as_bytes())])), [Some(5)]);
 }
 
 #[test]
