@@ -58,8 +58,29 @@ pub fn authors(name: &str) -> Vec<&str> {
 /// Reduces a name to its lower-case letters and digits, without accents.
 pub fn squash(name: &str) -> String {
     let letters: String = name.nfd().filter(|c| !is_combining_mark(*c)).collect();
-    lowercase_alphanumerics(&letters).collect()
+    let mut squashed = String::new();
+    for letter in lowercase_alphanumerics(&letters) {
+        match PLAIN_SPELLINGS.iter().find(|it| it.0 == letter) {
+            Some((_, plain)) => squashed.push_str(plain),
+            None => squashed.push(letter),
+        }
+    }
+    squashed
 }
+
+/// The Latin letters that Unicode does not decompose, as they are typed without accents.
+const PLAIN_SPELLINGS: [(char, &str); 10] = [
+    ('æ', "ae"),
+    ('ð', "d"),
+    ('đ', "d"),
+    ('ħ', "h"),
+    ('ı', "i"),
+    ('ł', "l"),
+    ('ø', "o"),
+    ('œ', "oe"),
+    ('ß', "ss"),
+    ('þ', "th"),
+];
 
 /// Returns the [squashed](squash) forms of a name that begin with each of its words, so that the family name may come
 /// first or last.

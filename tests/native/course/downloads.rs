@@ -162,3 +162,14 @@ proptest! {
         prop_assert_eq!(book.is_complete, inner.is_none());
     }
 }
+
+#[test]
+fn a_list_without_accents_matches_letters_with_a_stroke() {
+    for (name, listed) in [("Łukasz Wójcik", "Lukasz Wojcik"), ("José Øst-Weiß", "Jose Ost-Weiss")]
+    {
+        let rows = grade_files(&[("work.txt", work_by(name).as_bytes())]);
+        let class = ClassList::read(listed.as_bytes()).unwrap();
+        let book = gradebook(&rows, Some(&class), &GradebookOptions::default()).unwrap();
+        assert_eq!(book.csv.lines().last(), Some(format!("{listed},5").as_str()));
+    }
+}
