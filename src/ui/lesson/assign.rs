@@ -118,6 +118,8 @@ impl Component for AssignForm {
         match msg {
             AssignMsg::SelectTask(id) => {
                 self.task = listed(&id).unwrap_or(self.task);
+                // The teacher finds the choice again after *Try it yourself*.
+                browser::replace_hash(&format!("/grade?task={}", self.task.id));
                 let text = practice::line_of(&id).or((id == CUSTOM_LESSON_VALUE).then(String::new));
                 self.given_text = text.clone().unwrap_or_default();
                 self.set_text(text, ctx);

@@ -55,6 +55,9 @@ fn page(_: ()) -> Html {
 struct GradingView {
     batch: Batch,
     class_input: NodeRef,
+    /// The line above the table.
+    summary: NodeRef,
+    had_summary: bool,
     /// How often a class list has been chosen. A large file may be read after a small one that was chosen later.
     class_choices: u32,
     rows: Vec<Row>,
@@ -100,6 +103,8 @@ impl Component for GradingView {
         let mut view = GradingView {
             batch: Batch::resume(),
             class_input: NodeRef::default(),
+            summary: NodeRef::default(),
+            had_summary: false,
             class_choices: 0,
             rows: Vec::new(),
             rendered_at: 0.0,
@@ -108,6 +113,15 @@ impl Component for GradingView {
         };
         view.update_rows();
         view
+    }
+
+    /// Brings the first results into view. They appear below the form, which may end at the window's edge.
+    fn rendered(&mut self, _ctx: &Context<GradingView>, is_first: bool) {
+        let summary = self.summary.cast::<web_sys::Element>();
+        let was_shown = std::mem::replace(&mut self.had_summary, summary.is_some());
+        if let Some(summary) = summary.filter(|_| !was_shown && !is_first) {
+            summary.scroll_into_view();
+        }
     }
 
     fn destroy(&mut self, _ctx: &Context<GradingView>) {
@@ -350,7 +364,7 @@ impl GradingView {
 
         html! {
             <>
-                <div class="row">
+                <div class="row grade-summary" ref={self.summary.clone()}>
                     <p role="status">{ state }</p>
                     <span class="spread" />
                     <button type="button" class="button main" disabled={done < of} onclick={save}>

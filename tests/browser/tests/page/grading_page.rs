@@ -26,7 +26,7 @@ fn dropped_files_are_graded_and_no_marks_are_discarded_unasked() {
     page.wait_for_text("copied/b.txt");
 
     page.drop_files(".grade-in > p", &[&fixture("cases/honest-answer.txt")]);
-    page.wait_for_text("Without a grade: 1.");
+    page.wait_for_text("4 of 5 match their replay.");
     page.drop_files(".own-lessons input", &[&fixture("cases/quiz.txt")]);
     page.wait_for_text("5 of 5 match their replay.");
 
@@ -51,10 +51,17 @@ fn dropped_files_are_graded_and_no_marks_are_discarded_unasked() {
     assert!(!asks_before_reload(&page), "no marks are left");
 
     page.wait_for_text("it has no address that your learners can open");
+    page.set_value("Task", "nobody-leads");
     page.click("Try it yourself");
     page.set_value("Your name", "Ada");
     page.click("Begin");
     page.click("Menu");
     page.wait_for_control("Submit");
     assert!(!page.has_control("Notes for teachers"), "they lead to the answer key");
+
+    page.back();
+    page.wait_until(
+        "the task",
+        "document.querySelector('.assign select')?.value === 'nobody-leads'",
+    );
 }

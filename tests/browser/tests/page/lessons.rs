@@ -141,6 +141,7 @@ fn challenge_solution_is_accepted_after_passing_with_other_seeds() {
     page.wait_for_text("with other random seeds");
     page.wait_for_text("what gives the least value for the time it takes");
     page.goto("#/");
+    page.click("All labs…");
     page.click("Practice and challenges: Graceful degradation");
     page.wait_until(
         "the mark",
