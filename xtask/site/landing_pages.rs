@@ -302,7 +302,7 @@ mod tests {
         for lab in labs::ALL {
             let poster = poster_svg(lab).unwrap();
             let packed = compress::brotli(poster.as_bytes(), compress::BEST, false).unwrap();
-            assert!(packed.len() < 4_000, "{}: {} bytes", lab.id, packed.len());
+            assert!(packed.len() < 2_200, "{}: {} bytes", lab.id, packed.len());
 
             let preview = parse_preview(&preview_svg(lab).unwrap(), &fonts).unwrap();
             let [_background, title, sentence, stage] = preview.root().children() else {

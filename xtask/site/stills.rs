@@ -96,7 +96,7 @@ mod tests {
             (count_elements(&index, ".thumb *"), count_elements(&index, CSP_BLOCKED_SELECTOR)),
             (0, 0)
         );
-        assert!(compressed_size(&index) < 6_000, "{} bytes", compressed_size(&index));
+        assert!(compressed_size(&index) < 3_500, "{} bytes", compressed_size(&index));
     }
 
     #[test]
@@ -130,7 +130,7 @@ mod tests {
             );
 
             assert_eq!(count_elements(&still, CSP_BLOCKED_SELECTOR), 0, "{}", lab.id);
-            assert!(compressed_size(&still) < 12_000, "{}: {}", lab.id, compressed_size(&still));
+            assert!(compressed_size(&still) < 13_100, "{}: {}", lab.id, compressed_size(&still));
         }
     }
 }

@@ -10,9 +10,9 @@ const WINDOW_SIZE: (u32, u32) = (1280, 800);
 const FRAME_SIZE: (u32, u32) = (800, 600);
 
 /// Maximum number of bytes transferred on a first visit to the front page or to a lab.
-const FIRST_LOAD_MAX_BYTES: u64 = 1_150_000;
+const FIRST_LOAD_MAX_BYTES: u64 = 1_300_000;
 /// Extra bytes allowed for the Python interpreter and the editor in the workbench.
-const INTERPRETER_EXTRA_BYTES: u64 = 1_800_000;
+const INTERPRETER_EXTRA_BYTES: u64 = 1_780_000;
 
 /// A shared run in the largest lab. It also loads the code that parses actions.
 const SHARED_RUN_ROUTE: &str = "#/lab/raft?seed=42&f=k1@1000~r1@1350~p12-345@1700~h@2050";

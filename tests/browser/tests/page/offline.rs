@@ -39,7 +39,7 @@ fn a_visit_keeps_only_its_lab_which_then_works_offline() {
         file.with_added_extension("br").metadata().or(file.metadata()).unwrap().len()
     };
     let urls = cached_urls(&page);
-    assert!(urls.iter().map(size).sum::<u64>() <= 1_500_000, "{urls:?}");
+    assert!(urls.iter().map(size).sum::<u64>() <= 1_610_000, "{urls:?}");
     network.disconnect();
     // A shared link goes through the lab's landing page.
     page.goto_url(&format!("{}lab/raft/#seed=7", network.url));

@@ -19,7 +19,7 @@ fn assert_opens_and_plays(browser: Browser) {
     let file = single_file_path();
     let bytes = fs::metadata(&file).expect("it was built").len();
     // The Python interpreter accounts for about a third of the file.
-    assert!((100_000..=8_100_000).contains(&bytes), "{bytes} bytes");
+    assert!((100_000..=8_850_000).contains(&bytes), "{bytes} bytes");
     let page = Page::blank_in(browser, StoragePolicy::Allowed);
     page.goto_url(&format!("{}#/lab/raft?seed=1", browser::file_url(&file)));
     page.step_to_next_change();

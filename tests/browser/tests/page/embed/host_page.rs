@@ -142,7 +142,7 @@ fn reported_frame_height_converges() {
 }
 
 /// Maximum number of bytes that a frame may transfer before it shows its placeholder image.
-const FIRST_PAINT_MAX_BYTES: f64 = 25_000.0;
+const FIRST_PAINT_MAX_BYTES: f64 = 22_700.0;
 
 #[test]
 fn embedded_lab_meets_the_download_budget_for_first_paint() {

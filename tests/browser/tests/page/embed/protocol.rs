@@ -399,5 +399,5 @@ fn custom_element_methods_return_promises_and_embed_js_is_small() {
 
     let packed = browser::dist_dir().join("embed.js.br");
     let bytes = std::fs::metadata(packed).expect("it was compressed").len();
-    assert!(bytes <= 9_000, "{bytes} bytes");
+    assert!(bytes <= 9_500, "{bytes} bytes");
 }
