@@ -61,11 +61,11 @@ pub(super) fn write(marks: &Marks<'_>, remarks: &mut Vec<String>) -> (String, bo
     (write_csv(b',', std::iter::once(header).chain(lines)), is_complete)
 }
 
-/// What one student's rows share.
+/// The key by which a student's rows are grouped.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Person<'a> {
     id: &'a str,
-    /// What tells the senders with this id apart.
+    /// A key that distinguishes senders with the same id.
     sender: String,
     /// The key of the author's name.
     author: String,

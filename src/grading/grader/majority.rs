@@ -20,7 +20,7 @@ pub(super) struct BuiltInText {
     pub sum: String,
 }
 
-/// What a replayed submission says about where it comes from.
+/// The release and the provenance of a replayed submission.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Origin {
     pub release: Release,
@@ -49,7 +49,7 @@ impl Class {
         2 * others >= self.releases.len()
     }
 
-    /// Returns whether so many digests differ from their replay that the task's run must have been corrected.
+    /// Returns whether at least two students and half of the class are unverified, which indicates a corrected run.
     fn has_corrected_run(&self) -> bool {
         self.unverified.len() > 1 && 2 * self.unverified.len() >= self.releases.len()
     }

@@ -160,7 +160,7 @@ impl Classroom {
         Classroom { card, poll, other_polls, ..Classroom::default() }
     }
 
-    /// Keeps the votes in the browser's history entry, so that the next class, which opens the link anew, has none.
+    /// Stores the votes in the browser's history entry. They survive a reload, but a newly opened link has none.
     fn store_votes(&self) {
         let mut polls = self.other_polls.clone();
         polls.insert(self.card, self.poll.clone());
