@@ -24,9 +24,7 @@ pub trait Run {
     /// Like [`step`](Run::step), but may omit all text, as [`World::step_outline`](faultline_sim::World::step_outline)
     /// does. The returned record is still enough to place the step on the timeline. To show the step's details, replay
     /// the step.
-    fn step_outline(&mut self) -> Option<Box<Step>> {
-        self.step()
-    }
+    fn step_outline(&mut self) -> Option<Box<Step>>;
 
     /// Processes the next event without recording it, which is several times faster. Returns false if no event is
     /// pending.
@@ -43,19 +41,13 @@ pub trait Run {
 
     /// Returns a cheaper scene for callers that do not draw it. Messages, panels, beliefs, metrics and the stage may be
     /// missing, so its cost does not grow with a backlog.
-    fn outline(&self) -> Scene {
-        self.scene()
-    }
+    fn outline(&self) -> Scene;
 
     /// Like [`outline`](Run::outline), but with the messages.
-    fn outline_with_messages(&self) -> Scene {
-        self.scene()
-    }
+    fn outline_with_messages(&self) -> Scene;
 
     /// Returns whether the named invariant or goal applies to a run with these settings.
-    fn applies(&self, _claim: &str) -> bool {
-        true
-    }
+    fn applies(&self, claim: &str) -> bool;
 
     /// Returns whether a goal currently holds, or `None` if the lab has no such goal.
     fn holds(&self, goal: &str) -> Option<bool>;
@@ -67,62 +59,40 @@ pub trait Run {
     fn service(&self) -> Service;
 
     /// Returns the intervals in which users were not served. The last one may be ongoing.
-    fn failures(&self) -> &[(Time, Time)] {
-        &[]
-    }
+    fn failures(&self) -> &[(Time, Time)];
 
     /// Returns the log of the clients' requests, if the run keeps one.
-    fn requests(&self) -> Option<&RequestLog> {
-        None
-    }
+    fn requests(&self) -> Option<&RequestLog>;
 
     /// Counts the users by the fate of their latest requests.
-    fn user_count(&self) -> UserCount {
-        UserCount::from(&self.service())
-    }
+    fn user_count(&self) -> UserCount;
 
     /// Returns the text of the lab's `headlines.txt`.
-    fn headlines(&self) -> &'static str {
-        ""
-    }
+    fn headlines(&self) -> &'static str;
 
     /// Returns the `tempo` of [`Spec::CONTENT`](faultline_sim::Spec::CONTENT).
-    fn tempo(&self) -> Option<faultline_sim::Span> {
-        None
-    }
+    fn tempo(&self) -> Option<faultline_sim::Span>;
 
     /// See [`Spec::verbs`](faultline_sim::Spec::verbs).
-    fn verbs(&self, _node: NodeId) -> Vec<faultline_sim::stage::SuggestedAction> {
-        Vec::new()
-    }
+    fn verbs(&self, node: NodeId) -> Vec<faultline_sim::stage::SuggestedAction>;
 
     /// See [`Spec::timeout`](faultline_sim::Spec::timeout).
-    fn timeout(&self) -> faultline_sim::Span {
-        faultline_sim::Span::ZERO
-    }
+    fn timeout(&self) -> faultline_sim::Span;
 
     /// Returns the text of the lab's `story.txt`.
-    fn story(&self) -> &'static str {
-        ""
-    }
+    fn story(&self) -> &'static str;
 
     /// Passes the [span events](faultline_sim::tracing) of the last step to `report`, each with the step's node.
-    fn report_spans(&self, _report: &mut dyn FnMut(NodeId, SpanEvent)) {}
+    fn report_spans(&self, report: &mut dyn FnMut(NodeId, SpanEvent));
 
     /// Returns the labels that an edge of the stage gains while it is selected.
-    fn edge_labels(&self, _from: NodeId, _to: NodeId) -> Vec<String> {
-        Vec::new()
-    }
+    fn edge_labels(&self, from: NodeId, to: NodeId) -> Vec<String>;
 
     /// Returns the lab's candidates for the headline.
-    fn claims(&self) -> Vec<Claim> {
-        Vec::new()
-    }
+    fn claims(&self) -> Vec<Claim>;
 
     /// Returns one of the [lab's own facts](faultline_sim::Spec::fact), or `None` if it has no such fact.
-    fn fact(&self, _name: &str, _arguments: &[Fact]) -> Option<Fact> {
-        None
-    }
+    fn fact(&self, name: &str, arguments: &[Fact]) -> Option<Fact>;
 
     /// Returns the first violation of each invariant that has been violated.
     fn violations(&self) -> &[Violation];
@@ -134,109 +104,67 @@ pub trait Run {
     fn digest(&self) -> String;
 
     /// Returns every kind of message that the lab can send, or an empty list if that is unknown.
-    fn kinds(&self) -> &'static [&'static str] {
-        &[]
-    }
+    fn kinds(&self) -> &'static [&'static str];
 
     /// Returns whether `name` in a script matches messages of this kind.
-    fn is_kind(&self, kind: &str, name: &str) -> bool {
-        kind == name
-    }
+    fn is_kind(&self, kind: &str, name: &str) -> bool;
 
     /// Returns whether the timer with this name expires when a call is not answered in time.
-    fn is_timeout(&self, _timer: &str) -> bool {
-        false
-    }
+    fn is_timeout(&self, timer: &str) -> bool;
 
     /// See [`Spec::why_unmet`](faultline_sim::Spec::why_unmet).
-    fn why_unmet(&self, _goal: Option<&str>) -> Option<String> {
-        None
-    }
+    fn why_unmet(&self, goal: Option<&str>) -> Option<String>;
 
     /// Returns the parts of a designed system and their calls, if the lab has one.
-    fn system_map(&self) -> Option<faultline_sim::system::SystemMap> {
-        None
-    }
+    fn system_map(&self) -> Option<faultline_sim::system::SystemMap>;
 
     /// Returns the text of the lab's `practice.txt`.
-    fn practice(&self) -> &'static str {
-        ""
-    }
+    fn practice(&self) -> &'static str;
 
     /// Returns what the node of the next event knows, if `practice.txt` asks about that event.
-    fn next_facts(&self) -> Option<faultline_sim::practice::Facts> {
-        None
-    }
+    fn next_facts(&self) -> Option<faultline_sim::practice::Facts>;
 
     /// Returns whether the last step fired the rule with this name.
-    fn has_fired(&self, _rule: &str) -> bool {
-        false
-    }
+    fn has_fired(&self, rule: &str) -> bool;
 
     /// Returns the rules that the last step fired, in order.
-    fn decisions(&self) -> Vec<faultline_sim::decision::Decision> {
-        Vec::new()
-    }
+    fn decisions(&self) -> Vec<faultline_sim::decision::Decision>;
 
     /// Returns the clients' requests, and why they are or are not linearizable. Each call checks all of them.
-    fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {
-        None
-    }
+    fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory>;
 
     /// Returns whether a node may gain a field of this name during the run.
-    fn may_gain_field(&self, _name: &str) -> bool {
-        false
-    }
+    fn may_gain_field(&self, name: &str) -> bool;
 
     /// Returns whether the check of an invariant or a goal has reached a limit, and so has no verdict.
-    fn is_undecided(&self, _claim: &str) -> bool {
-        false
-    }
+    fn is_undecided(&self, claim: &str) -> bool;
 
     /// Returns all requests of the clients' history, in a lab that checks it.
-    fn request_records(&self) -> Option<Vec<faultline_sim::linearizability::RequestRecord>> {
-        None
-    }
+    fn request_records(&self) -> Option<Vec<faultline_sim::linearizability::RequestRecord>>;
 
     /// See [`Spec::FIELD_TYPES`](faultline_sim::Spec::FIELD_TYPES).
-    fn field_types(&self) -> faultline_sim::FieldTypes {
-        &[]
-    }
+    fn field_types(&self) -> faultline_sim::FieldTypes;
 
     /// Returns the metrics of the scene.
-    fn metrics(&self) -> Vec<faultline_sim::Metric> {
-        self.scene().metrics
-    }
+    fn metrics(&self) -> Vec<faultline_sim::Metric>;
 
     /// Returns the system to explore, in a lab that offers to [try every order](faultline_sim::orders).
-    fn order_search(&self) -> Option<faultline_sim::orders::System> {
-        None
-    }
+    fn order_search(&self) -> Option<faultline_sim::orders::System>;
 
     /// Returns the state of the nodes' programs, in a lab where learners write them in Python.
-    fn program(&self) -> Option<faultline_sim::program::ProgramState> {
-        None
-    }
+    fn program(&self) -> Option<faultline_sim::program::ProgramState>;
 
     /// Returns the node of the last step and a hash of the rules that it fired, or `None` if no rule fired.
-    fn last_rules(&self) -> Option<(NodeId, u64)> {
-        None
-    }
+    fn last_rules(&self) -> Option<(NodeId, u64)>;
 
     /// Returns the line of source code that decided each rule of the last step, if that step was recorded with its text.
-    fn deciding_lines(&self) -> &[&'static std::panic::Location<'static>] {
-        &[]
-    }
+    fn deciding_lines(&self) -> &[&'static std::panic::Location<'static>];
 
     /// Like [`deciding_lines`](Self::deciding_lines), but returns the lines that reported the decisions.
-    fn firing_lines(&self) -> &[&'static std::panic::Location<'static>] {
-        &[]
-    }
+    fn firing_lines(&self) -> &[&'static std::panic::Location<'static>];
 
     /// Returns whether the network is [manual](faultline_sim::manual).
-    fn is_network_manual(&self) -> bool {
-        false
-    }
+    fn is_network_manual(&self) -> bool;
 
     /// Returns the number of messages sent so far between nodes, and the number sent to or by clients.
     fn message_counts(&self) -> (u64, u64);
@@ -245,15 +173,13 @@ pub trait Run {
     fn messages_in_flight(&self) -> usize;
 
     /// Returns an estimate of the memory that a snapshot takes, expressed as a number of messages.
-    fn snapshot_weight(&self) -> usize {
-        self.messages_in_flight()
-    }
+    fn snapshot_weight(&self) -> usize;
 
     /// Returns an independent copy of the run.
     fn snapshot(&self) -> Box<dyn Run>;
 
     /// Declares the initial value of each parameter, so that an input that changes nothing is never blamed.
-    fn declare_settings(&mut self, _settings: Vec<(&'static str, u64)>) {}
+    fn declare_settings(&mut self, settings: Vec<(&'static str, u64)>);
 }
 
 /// Runs until `time`, or until an invariant is violated.
