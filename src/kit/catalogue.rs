@@ -240,15 +240,3 @@ macro_rules! outages {
         }
     };
 }
-
-/// Returns the [`LabContent`](faultline_sim::LabContent) with `view/headlines.txt` and `content/story.txt`. Use it in a
-/// file of the folder `spec`.
-#[macro_export]
-macro_rules! content {
-    () => {
-        ::faultline_sim::LabContent::new(
-            include_str!("../view/headlines.txt"),
-            include_str!("../content/story.txt"),
-        )
-    };
-}

@@ -1,8 +1,11 @@
-//! The keywords that a lab adds to the script language, and the `goals!` macro.
+//! The keywords that a lab adds to the script language.
+
+use faultline_sim::Reading;
 
 use crate::Placeholder;
 
-/// A named invariant, goal, selector, command or fault, with its description.
+/// A named invariant, command or fault, with its description.
+#[derive(Clone, Copy)]
 pub struct Definition {
     /// The name in scripts. For a command or a fault, this is its syntax, with [`Placeholder`]s in capitals.
     pub name: &'static str,
@@ -27,52 +30,8 @@ impl Definition {
     }
 }
 
-/// The selector for a crashed node, available in every lab. It lets a script say `restart down` for any seed.
-pub const DOWN: Definition = Definition {
-    name: "down",
-    means: "The node that is down. If several are, the one that has been down longest.",
-};
-
-/// Declares a lab's goals, each with the description that learners see. It generates `static GOALS` for the
-/// [`Lab`](crate::Lab), and a private `enum Goal` for `Spec::holds`, so that a goal without a check does not compile.
-/// The goal `InDoubt` is written `in-doubt` in scripts.
-///
-/// ```
-/// faultline_kit::goals! {
-///     AllConfirmed: "Every payment is confirmed.",
-///     InDoubt: "The client has repeated a request and still has no reply.",
-/// }
-///
-/// fn holds(goal: &str, attempts: u32) -> Option<bool> {
-///     Some(match Goal::named(goal)? {
-///         Goal::AllConfirmed => attempts == 0,
-///         Goal::InDoubt => attempts > 1,
-///     })
-/// }
-///
-/// assert_eq!(GOALS[1].name, "in-doubt");
-/// assert_eq!(holds("in-doubt", 2), Some(true));
-/// assert_eq!(holds("all-confirmed", 2), Some(false));
-/// assert_eq!(holds("InDoubt", 2), None);
-/// ```
-#[macro_export]
-macro_rules! goals {
-    ($($goal:ident: $means:expr),+ $(,)?) => {
-        /// The lab's goals: conditions that scripts and lessons can wait for.
-        pub static GOALS: &[$crate::Definition] =
-            &[$($crate::Definition { name: $crate::script_word!($goal), means: $means }),+];
-
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        enum Goal {
-            $($goal),+
-        }
-
-        impl Goal {
-            /// Returns the goal with this name in scripts, if any.
-            fn named(name: &str) -> Option<Goal> {
-                let index = GOALS.iter().position(|goal| goal.name == name)?;
-                Some([$(Goal::$goal),+][index])
-            }
-        }
-    };
+impl From<&Reading> for Definition {
+    fn from(reading: &Reading) -> Definition {
+        Definition { name: reading.name, means: reading.means }
+    }
 }

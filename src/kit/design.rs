@@ -7,9 +7,11 @@
 use std::fmt;
 
 use faultline_sim::stage::SuggestedAction;
+use faultline_sim::system::SystemMap;
+use faultline_sim::tracing::SpanEvent;
 use faultline_sim::{NodeId, Panel, Ppm, Scene, Span, Value, tr};
 
-use crate::Setup;
+use crate::{Run, Setup};
 
 /// The functions that check, edit and search a design's text.
 pub struct Designer {
@@ -23,7 +25,16 @@ pub struct Designer {
     pub search: fn(&Setup) -> Result<Box<dyn DesignSearch>, DesignError>,
     /// Starts checking a design against a goal of a lesson.
     pub audit: AuditFn,
+    /// Returns the parts and calls of a run of the lab.
+    pub map: fn(&dyn Run) -> SystemMap,
+    /// Returns the labels that an edge of the stage gains while it is selected.
+    pub edge_labels: fn(&dyn Run, NodeId, NodeId) -> Vec<String>,
+    /// Reports the span events of a run's last step.
+    pub report_spans: SpanFn,
 }
+
+/// Passes the [span events](faultline_sim::tracing) of a run's last step to a function, each with its node.
+pub type SpanFn = fn(&dyn Run, &mut dyn FnMut(NodeId, SpanEvent));
 
 /// A function that applies a form edit. It takes the design's text, the form's subject, the control's key and the
 /// control's new value. It returns the new, valid text, or the reason why the change is refused.

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
+use faultline_sim::{Reading, Span};
+
 use crate::catalogue::{Exercise, Outages};
 use crate::{
-    DOWN, Definition, Formula, Param, Recipients, Rulebook, Run, Scenario, Setup, Study, Variant,
+    Definition, Formula, Param, Recipients, Rulebook, Run, Scenario, Setup, Study, Variant,
 };
 
 /// The static description of a lab: everything that does not depend on a run.
@@ -33,16 +35,13 @@ pub struct Lab {
     pub rules: &'static str,
     /// Properties that always hold in the corrected variant.
     pub invariants: &'static [Definition],
-    /// Conditions that may or may not hold at a given time, declared with [`goals!`](crate::goals!).
-    pub goals: &'static [Definition],
+    /// The lab's goals, selectors, metrics and facts, declared with [`readings!`](crate::readings).
+    pub readings: &'static [Reading],
     /// The goal that the corrected variant reaches once all faults have ended.
     pub recovers_to: &'static str,
     /// The guarantees that the fault search (“Break it for me”) can try to break. The first guarantee that applies to a
     /// setup is the default.
     pub promises: &'static [crate::Promise],
-    /// The lab's keywords that select a node, such as `leader`. Every lab also supports [`DOWN`]; see
-    /// [`Lab::all_selectors`].
-    pub selectors: &'static [Definition],
     /// The commands that nodes accept. Each name is the command's syntax, such as `put KEY VALUE`.
     pub commands: &'static [Definition],
     /// The lab-specific faults. As with commands, each name is the fault's syntax.
@@ -72,6 +71,14 @@ pub struct Lab {
     /// label may contain `{0}` for the node and `{1}`, `{2}` for the arguments. The key of a choice is `PARAMETER=WORD`.
     /// The key of a metric is `metric=NAME`, and that of a [node's name](Lab::node_name) is `node=ID`.
     pub labels: &'static [(&'static str, &'static str)],
+    /// The text of `headlines.txt`, which has the words and the condition of each claim.
+    pub headlines: &'static str,
+    /// The text of `story.txt`, which has the lab's questions and the presses of the main button.
+    pub story: &'static str,
+    /// The text of `practice.txt`, which has the questions of *Be the node*.
+    pub practice: &'static str,
+    /// The simulated time to play per second, if the rate of messages is a poor guide to it.
+    pub tempo: Option<Span>,
     /// The notes for teachers, from `notes.md`.
     pub notes: &'static str,
     /// Whether the stage always shows the generic ring of nodes instead of a [lab-specific
@@ -106,10 +113,9 @@ impl Lab {
         variants: &[],
         rules: "",
         invariants: &[],
-        goals: &[],
+        readings: &[],
         recovers_to: "",
         promises: &[],
-        selectors: &[],
         commands: &[],
         faults: &[],
         targets: &[],
@@ -122,19 +128,16 @@ impl Lab {
         outages: Outages { entries: &[], texts: &[] },
         earlier: &[],
         labels: &[],
+        headlines: "",
+        story: "",
+        practice: "",
+        tempo: None,
         notes: "",
         ring_only: false,
         program: None,
         designer: None,
         start: |setup| Err(format!("{} has no start function", setup.lab().id)),
     };
-
-    /// Returns all selectors of the lab: its own, and [`DOWN`].
-    pub fn all_selectors(&self) -> impl Iterator<Item = &'static Definition> + use<> {
-        let own = self.selectors;
-        let has_down = own.iter().any(|definition| definition.name == DOWN.name);
-        own.iter().chain((!has_down).then_some(&DOWN))
-    }
 
     /// Returns the variant with this name, if any.
     pub fn variant(&self, name: &str) -> Option<&'static Variant> {

@@ -6,7 +6,7 @@
 //!
 //! | item | purpose |
 //! |---|---|
-//! | [`params!`], [`choices!`], [`variants!`], [`rules!`], [`goals!`] | declare a lab's settings, variants, rules and goals |
+//! | [`params!`], [`choices!`], [`variants!`], [`rules!`], [`readings!`] | declare a lab's settings, variants, rules and readings |
 //! | [`Message`] | derives the kinds of a lab's messages from their enum |
 //! | [`Syntax`] | derives the definitions, parser and printer of commands and faults |
 //! | [`fire!`], [`roles!`], [`scenarios!`] | report a decision, dispatch to a node's role, and list scenario files |
@@ -15,6 +15,7 @@
 //! | [`detection`] | failure detectors, and their suspicions compared with the truth |
 //! | [`path`] | requests that pass through clients, gateways, thread pools and queues |
 //! | [`breaker`], [`backoff`], [`budget`] | the circuit breaker, the delay before a retry, and retry budgets |
+//! | [`condition`] | expressions over a run's readings, and the facts of every lab |
 //! | [`design`] | the hooks of a lab whose program describes a system |
 //! | [`headline`] | the words of headlines, and the conditions under which they are true |
 //! | [`jobs`] | the work that an elected leader coordinates |
@@ -51,6 +52,7 @@ pub mod backoff;
 pub mod breaker;
 pub mod budget;
 pub mod catalogue;
+pub mod condition;
 pub mod config;
 mod definition;
 pub mod design;
@@ -66,6 +68,7 @@ mod param;
 pub mod path;
 mod placeholder;
 mod promise;
+mod readings;
 mod recipients;
 pub mod records;
 mod roles;
@@ -82,9 +85,10 @@ pub mod words;
 
 /// Like `std::concat!`, but also accepts constants such as [`path::RULES`].
 pub use constcat::concat as join;
-pub use definition::{DOWN, Definition};
+pub use definition::Definition;
 pub use faultline_macros::{Message, Syntax, rules};
 pub use faultline_rulebook::{RuleText, Rulebook, say_why};
+pub use faultline_sim::readings;
 pub use lab::{Lab, PROGRAM_PLACE};
 pub use labels::LabelKey;
 pub use listing::Listing;

@@ -1,14 +1,16 @@
 //! [`Run`], a started lab with its types erased.
 
+use std::any::Any;
+
 use faultline_sim::faults::FaultRecord;
-use faultline_sim::tracing::SpanEvent;
+use faultline_sim::reading::COMMON;
 use faultline_sim::{
-    Claim, Fact, Input, InputError, NodeId, RequestLog, Scene, Service, Step, StepIndex, Time,
-    UserCount, Violation,
+    Claim, Fact, Input, InputError, Metric, NodeId, Reading, ReadingKind, RequestLog, Scene,
+    Service, Step, StepIndex, Time, UserCount, Violation,
 };
 
 /// A running lab with its types erased. It takes and returns only plain data.
-pub trait Run {
+pub trait Run: Any {
     /// Returns the current simulated time.
     fn now(&self) -> Time;
 
@@ -49,11 +51,12 @@ pub trait Run {
     /// Returns whether the named invariant or goal applies to a run with these settings.
     fn applies(&self, claim: &str) -> bool;
 
-    /// Returns whether a goal currently holds, or `None` if the lab has no such goal.
-    fn holds(&self, goal: &str) -> Option<bool>;
+    /// Returns the declarations of the lab's own readings.
+    fn readings(&self) -> &'static [Reading];
 
-    /// Returns the node that a selector such as `leader` currently refers to, if any.
-    fn find(&self, selector: &str) -> Option<NodeId>;
+    /// Returns the value of one of the lab's own readings or of [`COMMON`], or `None` if it has none now.
+    /// [`Facts::value`](crate::condition::Facts::value) also reads the common facts.
+    fn read(&self, reading: &Reading, arguments: &[Fact]) -> Option<Fact>;
 
     /// Returns how users are currently served. This is much cheaper than building a scene.
     fn service(&self) -> Service;
@@ -61,17 +64,11 @@ pub trait Run {
     /// Returns the intervals in which users were not served. The last one may be ongoing.
     fn failures(&self) -> &[(Time, Time)];
 
-    /// Returns the log of the clients' requests, if the run keeps one.
-    fn requests(&self) -> Option<&RequestLog>;
+    /// Returns the log of the clients' requests.
+    fn requests(&self) -> &RequestLog;
 
     /// Counts the users by the fate of their latest requests.
     fn user_count(&self) -> UserCount;
-
-    /// Returns the text of the lab's `headlines.txt`.
-    fn headlines(&self) -> &'static str;
-
-    /// Returns the `tempo` of [`Spec::CONTENT`](faultline_sim::Spec::CONTENT).
-    fn tempo(&self) -> Option<faultline_sim::Span>;
 
     /// See [`Spec::verbs`](faultline_sim::Spec::verbs).
     fn verbs(&self, node: NodeId) -> Vec<faultline_sim::stage::SuggestedAction>;
@@ -79,20 +76,8 @@ pub trait Run {
     /// See [`Spec::timeout`](faultline_sim::Spec::timeout).
     fn timeout(&self) -> faultline_sim::Span;
 
-    /// Returns the text of the lab's `story.txt`.
-    fn story(&self) -> &'static str;
-
-    /// Passes the [span events](faultline_sim::tracing) of the last step to `report`, each with the step's node.
-    fn report_spans(&self, report: &mut dyn FnMut(NodeId, SpanEvent));
-
-    /// Returns the labels that an edge of the stage gains while it is selected.
-    fn edge_labels(&self, from: NodeId, to: NodeId) -> Vec<String>;
-
     /// Returns the lab's candidates for the headline.
     fn claims(&self) -> Vec<Claim>;
-
-    /// Returns one of the [lab's own facts](faultline_sim::Spec::fact), or `None` if it has no such fact.
-    fn fact(&self, name: &str, arguments: &[Fact]) -> Option<Fact>;
 
     /// Returns the first violation of each invariant that has been violated.
     fn violations(&self) -> &[Violation];
@@ -111,15 +96,6 @@ pub trait Run {
 
     /// Returns whether the timer with this name expires when a call is not answered in time.
     fn is_timeout(&self, timer: &str) -> bool;
-
-    /// See [`Spec::why_unmet`](faultline_sim::Spec::why_unmet).
-    fn why_unmet(&self, goal: Option<&str>) -> Option<String>;
-
-    /// Returns the parts of a designed system and their calls, if the lab has one.
-    fn system_map(&self) -> Option<faultline_sim::system::SystemMap>;
-
-    /// Returns the text of the lab's `practice.txt`.
-    fn practice(&self) -> &'static str;
 
     /// Returns what the node of the next event knows, if `practice.txt` asks about that event.
     fn next_facts(&self) -> Option<faultline_sim::practice::Facts>;
@@ -145,9 +121,6 @@ pub trait Run {
     /// See [`Spec::FIELD_TYPES`](faultline_sim::Spec::FIELD_TYPES).
     fn field_types(&self) -> faultline_sim::FieldTypes;
 
-    /// Returns the metrics of the scene.
-    fn metrics(&self) -> Vec<faultline_sim::Metric>;
-
     /// Returns the system to explore, in a lab that offers to [try every order](faultline_sim::orders).
     fn order_search(&self) -> Option<faultline_sim::orders::System>;
 
@@ -166,9 +139,6 @@ pub trait Run {
     /// Returns whether the network is [manual](faultline_sim::manual).
     fn is_network_manual(&self) -> bool;
 
-    /// Returns the number of messages sent so far between nodes, and the number sent to or by clients.
-    fn message_counts(&self) -> (u64, u64);
-
     /// Returns the number of messages in flight or waiting.
     fn messages_in_flight(&self) -> usize;
 
@@ -180,6 +150,39 @@ pub trait Run {
 
     /// Declares the initial value of each parameter, so that an input that changes nothing is never blamed.
     fn declare_settings(&mut self, settings: Vec<(&'static str, u64)>);
+}
+
+impl dyn Run {
+    /// Returns whether a goal holds now.
+    pub fn is_met(&self, goal: &Reading) -> bool {
+        self.read(goal, &[]) == Some(Fact::Flag(true))
+    }
+
+    /// Returns the node that a selector refers to now, if any.
+    pub fn selected(&self, selector: &Reading) -> Option<NodeId> {
+        self.read(selector, &[])?.node()
+    }
+
+    /// Like [`is_met`](Self::is_met), but looks up the name first. Returns `None` if the lab has no such flag.
+    pub fn holds(&self, name: &str) -> Option<bool> {
+        let goal = self
+            .readings()
+            .iter()
+            .find(|it| it.name == name && it.unit == faultline_sim::Unit::Flag)?;
+        Some(self.is_met(goal))
+    }
+
+    /// Like [`selected`](Self::selected), but looks up the name first.
+    pub fn find(&self, name: &str) -> Option<NodeId> {
+        let mut all = self.readings().iter().chain(COMMON);
+        self.selected(all.find(|it| it.kind == ReadingKind::Selector && it.name == name)?)
+    }
+
+    /// Returns the lab's own metrics that have a value in this run.
+    pub fn metrics(&self) -> Vec<Metric> {
+        let metrics = self.readings().iter().filter(|it| it.kind == ReadingKind::Metric);
+        metrics.filter_map(|it| it.metric(&self.read(it, &[])?)).collect()
+    }
 }
 
 /// Runs until `time`, or until an invariant is violated.

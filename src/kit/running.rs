@@ -1,13 +1,13 @@
 //! Combines a protocol's world and its spec into a [`Run`].
 
 use faultline_sim::faults::{FaultRecord, Findings};
-use faultline_sim::tracing::SpanEvent;
+use faultline_sim::reading::Observers;
 use faultline_sim::{
-    Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, RequestLog, Scene, Service,
-    Span, Spec, Step, StepIndex, Time, UserState, Violation, World,
+    Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, Reading, RequestLog, Scene,
+    Service, Span, Spec, Step, StepIndex, Time, UserState, Violation, World,
 };
 
-use super::{DOWN, Run};
+use super::Run;
 
 /// How often an error is assessed again in the settling time after a step, if no other step comes first. An error that
 /// depends on a time window therefore ends with that window, even in an idle system.
@@ -46,6 +46,11 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         &self.spec
     }
 
+    /// Returns the run with its types erased, for the methods that find a reading by its name.
+    pub fn as_dyn(&self) -> &dyn Run {
+        self
+    }
+
     /// Runs the spec on the last step and updates the record of faults and failures. Returns a violation only if it is
     /// the first violation of its invariant.
     fn check_last_step(&mut self) -> Option<Violation> {
@@ -68,11 +73,11 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         // The assessment blames faults for harm, so the log must first know both the obstructions and the damage.
         world.trace_requests(requests);
         if let Some(broken) = broken.as_ref().filter(|broken| spec.is_damage(broken.invariant)) {
-            requests.add_damage(&broken.why);
+            requests.add_damage(broken.why.clone());
         }
 
         let error = spec.current_error(world);
-        let violated = broken.as_ref().map(Broken::to_string);
+        let violated = broken.clone();
         let is_repairing = spec.is_repairing(world);
         let error_check = error.as_ref().and_then(|_| next_error_check(now, now, settle));
         let latent_error = spec.latent_error(world);
@@ -135,7 +140,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
 
     fn with_requests(&self, mut scene: Scene) -> Scene {
         scene.requests = self.requests.history().clone();
-        scene.damage = self.requests.damage().map(str::to_string);
+        scene.damage = self.requests.damage().cloned();
         scene.service = self.service();
         scene
     }
@@ -211,7 +216,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
             node.caption = spec.caption(world, node);
         }
 
-        scene.metrics = spec.metrics(world);
+        scene.metrics = <dyn Run>::metrics(self);
         scene.panels = spec.panels(world);
         scene.stage = spec.stage(world);
         scene.drawing = spec.drawing(world, &self.requests);
@@ -232,13 +237,19 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.applies(claim, &self.world)
     }
 
-    fn holds(&self, goal: &str) -> Option<bool> {
-        self.spec.holds(goal, &self.world)
+    fn readings(&self) -> &'static [Reading] {
+        S::list()
     }
 
-    fn find(&self, selector: &str) -> Option<NodeId> {
-        let down = (selector == DOWN.name).then(|| self.world.longest_down()).flatten();
-        down.or_else(|| self.spec.find(selector, &self.world))
+    fn read(&self, reading: &Reading, arguments: &[Fact]) -> Option<Fact> {
+        if let Some(index) = S::list().element_offset(reading) {
+            return self.spec.read_at(index, arguments, &self.world);
+        }
+
+        let violations = self.violations.len();
+        let observers =
+            Observers { requests: &self.requests, violations, has_failed: self.service().failed };
+        observers.read_common(reading, &self.world)
     }
 
     fn service(&self) -> Service {
@@ -260,8 +271,8 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.world.ledger().failures()
     }
 
-    fn requests(&self) -> Option<&RequestLog> {
-        Some(&self.requests)
+    fn requests(&self) -> &RequestLog {
+        &self.requests
     }
 
     fn user_count(&self) -> faultline_sim::UserCount {
@@ -280,14 +291,6 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         count
     }
 
-    fn headlines(&self) -> &'static str {
-        S::CONTENT.headlines
-    }
-
-    fn tempo(&self) -> Option<Span> {
-        S::CONTENT.tempo
-    }
-
     fn verbs(&self, node: NodeId) -> Vec<faultline_sim::stage::SuggestedAction> {
         self.spec.verbs(&self.world, node)
     }
@@ -296,27 +299,8 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.timeout(&self.world)
     }
 
-    fn story(&self) -> &'static str {
-        S::CONTENT.story
-    }
-
-    fn edge_labels(&self, from: NodeId, to: NodeId) -> Vec<String> {
-        self.spec.edge_labels(&self.world, from, to)
-    }
-
-    fn report_spans(&self, report: &mut dyn FnMut(NodeId, SpanEvent)) {
-        self.spec.report_spans(&self.world, &mut |event| match (event, self.world.last().node) {
-            (SpanEvent::Reset(node), _) | (_, Some(node)) => report(node, event),
-            (_, None) => {}
-        });
-    }
-
     fn claims(&self) -> Vec<Claim> {
         self.spec.claims(&self.world, &self.requests)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact]) -> Option<Fact> {
-        self.spec.fact(name, arguments, &self.world)
     }
 
     fn violations(&self) -> &[Violation] {
@@ -341,18 +325,6 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn is_timeout(&self, timer: &str) -> bool {
         P::TIMEOUTS.iter().any(|name| timer.starts_with(name))
-    }
-
-    fn why_unmet(&self, goal: Option<&str>) -> Option<String> {
-        self.spec.why_unmet(goal, &self.world)
-    }
-
-    fn system_map(&self) -> Option<faultline_sim::system::SystemMap> {
-        self.spec.system_map(&self.world)
-    }
-
-    fn practice(&self) -> &'static str {
-        S::CONTENT.practice
     }
 
     fn next_facts(&self) -> Option<faultline_sim::practice::Facts> {
@@ -385,10 +357,6 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn field_types(&self) -> faultline_sim::FieldTypes {
         S::FIELD_TYPES
-    }
-
-    fn metrics(&self) -> Vec<faultline_sim::Metric> {
-        self.spec.metrics(&self.world)
     }
 
     fn order_search(&self) -> Option<faultline_sim::orders::System> {
@@ -425,11 +393,6 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn is_network_manual(&self) -> bool {
         self.world.is_network_manual()
-    }
-
-    fn message_counts(&self) -> (u64, u64) {
-        let of_clients = self.world.client_messages();
-        (self.world.messages_sent() - of_clients, of_clients)
     }
 
     fn messages_in_flight(&self) -> usize {

@@ -46,7 +46,7 @@ macro_rules! claim {
     };
 }
 
-/// An argument of a [`Claim`], or a value in a headline's condition.
+/// The value of a [reading](crate::Reading), or an argument of a [`Claim`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Fact {
     /// Whether something is the case.
@@ -81,6 +81,11 @@ impl Fact {
         }
     }
 
+    /// Like [`number`](Fact::number), but returns `None` for a negative number.
+    pub fn amount(&self) -> Option<u64> {
+        self.number()?.try_into().ok()
+    }
+
     /// Returns the text, if this is a text.
     pub fn text(&self) -> Option<&str> {
         if let Fact::Text(text) = self { Some(text) } else { None }
@@ -108,6 +113,7 @@ fact_from! {
     Span: |span| Fact::Span(span);
     &str: |text| Fact::Text(text.into());
     String: |text| Fact::Text(text);
+    &crate::Phrase: |phrase| Fact::Text(phrase.to_string());
     NodeId: |node| Fact::Nodes(vec![node]);
     Option<NodeId>: |node| Fact::Nodes(node.into_iter().collect());
     Vec<NodeId>: |nodes| Fact::Nodes(nodes);

@@ -87,7 +87,6 @@
 //! ```
 
 mod claim;
-mod content;
 pub mod decision;
 pub mod faults;
 mod field_type;
@@ -106,6 +105,7 @@ pub mod practice;
 pub mod program;
 pub mod protocol;
 pub mod quotation;
+pub mod reading;
 pub mod requests;
 pub mod rng;
 pub mod round;
@@ -122,7 +122,6 @@ pub mod view;
 pub mod world;
 
 pub use claim::{Claim, Fact};
-pub use content::LabContent;
 pub use field_type::{FieldType, FieldTypes};
 pub use id::{FaultId, MsgId, NodeId, Ppm, StepIndex};
 pub use input::{Input, InputError};
@@ -131,6 +130,7 @@ pub use language::Phrase;
 pub use network::{Latency, LinkSettings};
 pub use panel::Panel;
 pub use protocol::{Cx, Message, Protocol, RequestTrace, Roster, exactly};
+pub use reading::{Reading, ReadingKind, Readings, Unit};
 pub use requests::{Audience, Outcome, Request, RequestLog, UserCount, UserState};
 pub use shared_vec::SharedVec;
 pub use sorting::SharedSort;

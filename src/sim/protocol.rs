@@ -9,6 +9,7 @@ use std::ops::Range;
 use std::panic::Location;
 use std::str::FromStr;
 
+use super::Phrase;
 use super::decision::{Detail, Explanation, HandledRequest};
 use super::id::{NodeId, StepIndex};
 use super::network::LinkSettings;
@@ -456,13 +457,13 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Reports that a check has found one of this node's faults. `injected_in` selects a
     /// fault by the step that injected it, and `description` describes the check.
-    pub fn detect_fault(&mut self, injected_in: Option<StepIndex>, description: String) {
+    pub fn detect_fault(&mut self, injected_in: Option<StepIndex>, description: Phrase) {
         self.effects.reports().detections.push((injected_in, description));
     }
 
     /// Reports that this node has noticed a problem without knowing the problem's source. This counts as detecting the
     /// fault that is doing harm now, if there is one, unless a [doubt](Cx::doubt) in the same step is correct.
-    pub fn report_detection(&mut self, description: String) {
+    pub fn report_detection(&mut self, description: Phrase) {
         self.effects.reports().unattributed_detection = Some(description);
     }
 
@@ -570,8 +571,8 @@ impl<P: Protocol> Effects<P> {
 #[derive(Default)]
 pub(super) struct Reports {
     pub activations: Vec<Cow<'static, str>>,
-    pub detections: Vec<(Option<StepIndex>, String)>,
-    pub unattributed_detection: Option<String>,
+    pub detections: Vec<(Option<StepIndex>, Phrase)>,
+    pub unattributed_detection: Option<Phrase>,
     pub timeouts: Vec<(NodeId, Span)>,
     pub tentative_suspicions: Vec<NodeId>,
     pub suspicions: Vec<(NodeId, bool)>,

@@ -1,13 +1,10 @@
-//! A lab's specification, separate from its nodes: invariants, goals, selectors, and the service that users see.
-
-use std::fmt;
+//! A lab's specification, separate from its nodes: its invariants, and the service that users see.
 
 use serde::Serialize;
 
-use crate::language::translate;
-use crate::{LabContent, Phrase, UserState, tr};
+use crate::{Phrase, Readings, UserState, phrase};
 
-use super::claim::{Claim, Fact};
+use super::claim::Claim;
 use super::id::{NodeId, StepIndex};
 use super::input::Input;
 use super::panel::Panel;
@@ -15,18 +12,16 @@ use super::protocol::Protocol;
 use super::requests::{Audience, Outcome, RequestLog};
 use super::stage::{Stage, SuggestedAction};
 use super::time::{Span, Time};
-use super::view::{Belief, Metric, Standing};
+use super::view::{Belief, Standing};
 use super::world::World;
 
 /// The specification of a protocol. It observes every step from outside, and may keep ghost state that no node can
-/// read, such as the leader of every term or every committed entry.
-pub trait Spec<P: Protocol>: Clone + 'static {
+/// read, such as the leader of every term or every committed entry. Its goals, selectors, metrics and facts are
+/// declared with [`readings!`](crate::readings).
+pub trait Spec<P: Protocol>: Readings<World<P>> + Clone + 'static {
     /// The types of the nodes' fields that hold a word or a text, or that can be `none`. A condition with a value of
     /// another type is an error.
     const FIELD_TYPES: crate::FieldTypes = &[];
-
-    /// The lab's headlines, story and tempo.
-    const CONTENT: LabContent = LabContent::new("", "");
 
     // Required methods.
 
@@ -40,17 +35,8 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns the settling time: a fault that does no harm for this long after its first effect counts as masked.
     fn settle(&self, world: &World<P>) -> Span;
 
-    /// Returns whether a goal currently holds, or `None` if there is no goal of that name.
-    fn holds(&self, goal: &str, world: &World<P>) -> Option<bool>;
-
-    /// Returns the node that a selector such as `leader` currently refers to, if any.
-    fn find(&self, selector: &str, world: &World<P>) -> Option<NodeId>;
-
     /// Returns a node's beliefs, each compared with the truth.
     fn beliefs(&self, world: &World<P>, node: NodeId) -> Vec<Belief>;
-
-    /// Returns the most important metrics of the run so far, at most four.
-    fn metrics(&self, world: &World<P>) -> Vec<Metric>;
 
     // Methods that most labs implement.
 
@@ -87,12 +73,6 @@ pub trait Spec<P: Protocol>: Clone + 'static {
     /// Returns the candidates for the headline. Of two with the same priority, the later one is shown.
     fn claims(&self, _world: &World<P>, _requests: &RequestLog) -> Vec<Claim> {
         Vec::new()
-    }
-
-    /// Returns a fact that a condition in `headlines.txt` asks for, or `None` if the lab has no such fact. Conditions
-    /// are the check on [`claims`](Spec::claims), so derive the fact from the world without the code that chooses them.
-    fn fact(&self, _name: &str, _arguments: &[Fact], _world: &World<P>) -> Option<Fact> {
-        None
     }
 
     /// Returns the lab's own picture. Without one, the nodes are drawn in a ring. A count of served users
@@ -182,27 +162,9 @@ pub trait Spec<P: Protocol>: Clone + 'static {
         None
     }
 
-    /// Passes the [span events](crate::tracing) of the last step to `report`, in a lab that traces its requests.
-    fn report_spans(&self, _world: &World<P>, _report: &mut dyn FnMut(crate::tracing::SpanEvent)) {}
-
-    /// Returns the labels that an [edge](crate::stage::Edge) of the stage gains while it is selected.
-    fn edge_labels(&self, _world: &World<P>, _from: NodeId, _to: NodeId) -> Vec<String> {
-        Vec::new()
-    }
-
     /// Returns how many of the served [dependents](Audience::Dependents) are in fact [waiting](UserState::Waiting) or
     /// [idle](UserState::Idle), which the request log cannot see.
     fn dependents_in(&self, _state: UserState, _world: &World<P>) -> Option<u32> {
-        None
-    }
-
-    /// Returns why a learner's program has not reached a goal, or with `None`, why it has served nobody.
-    fn why_unmet(&self, _goal: Option<&str>, _world: &World<P>) -> Option<String> {
-        None
-    }
-
-    /// Returns the parts of a designed system and their calls, if the lab has one.
-    fn system_map(&self, _world: &World<P>) -> Option<crate::system::SystemMap> {
         None
     }
 
@@ -264,17 +226,17 @@ pub struct Broken {
     /// The invariant's name, as declared by the lab.
     pub invariant: &'static str,
     /// The facts that contradict the invariant.
-    pub why: String,
+    pub why: Phrase,
 }
 
-impl fmt::Display for Broken {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = self.invariant.replace('-', " ");
-        f.write_str(&tr!(
+impl Broken {
+    /// Returns the report of the violation.
+    pub fn phrase(&self) -> Phrase {
+        phrase!(
             "violated: {invariant} ({why})",
-            invariant = translate(&name),
+            invariant = Phrase::keyword(self.invariant),
             why = self.why
-        ))
+        )
     }
 }
 
@@ -284,14 +246,14 @@ pub struct Violation {
     /// The invariant's name, as declared by the lab.
     pub invariant: &'static str,
     /// The facts that contradict the invariant.
-    pub why: String,
+    pub why: Phrase,
     /// The step that violated the invariant.
     pub step: StepIndex,
     /// The time of that step.
     pub time: Time,
 }
 
-/// The lab's service-level indicator: how many users are being served. `Display` gives the text in a fault's history.
+/// The lab's service-level indicator: how many users are being served.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Service {
     /// A plural noun for the users: `clients`, `nodes with a leader`.
@@ -315,17 +277,18 @@ impl Service {
         self.unmet_need.is_none()
     }
 
-    /// Formats how many users are served: `1 of 2 served`.
-    pub fn served(&self) -> String {
+    /// Returns how many users are served: `1 of 2 served`.
+    pub fn served(&self) -> Phrase {
         match self.total {
-            0 => tr!("none so far").into(),
-            total => tr!("{served} of {total} served", served = total.saturating_sub(self.failing)),
+            0 => phrase!("none so far"),
+            total => {
+                phrase!("{served} of {total} served", served = total.saturating_sub(self.failing))
+            }
         }
     }
-}
 
-impl fmt::Display for Service {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&tr!("{label}: {value}", label = translate(self.users), value = self.served()))
+    /// Returns the users and how many are served: `clients: 1 of 2 served`.
+    pub fn phrase(&self) -> Phrase {
+        phrase!("{label}: {value}", label = Phrase::key(self.users), value = self.served())
     }
 }

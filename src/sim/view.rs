@@ -262,7 +262,7 @@ pub struct Scene {
     /// The false alarms: cases in which a node was suspected although it was able to answer.
     pub false_alarms: Vec<Alarm>,
     /// The current internal error, whether or not users notice it.
-    pub error: Option<String>,
+    pub error: Option<crate::faults::SystemError>,
     /// How users are currently served.
     pub service: Service,
     /// The intervals in which users were not served. The last one may be ongoing.
@@ -271,7 +271,7 @@ pub struct Scene {
     /// The outcomes of the clients' requests.
     pub requests: RequestHistory,
     /// Damage that remains after the service has resumed, such as lost writes.
-    pub damage: Option<String>,
+    pub damage: Option<crate::Phrase>,
     /// The invariants that have been violated so far.
     pub violations: Vec<Violation>,
     /// The lab's measurements of the run so far.

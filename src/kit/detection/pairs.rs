@@ -8,7 +8,6 @@ use crate::Definition;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Belief, Broken, Condition, NodeId, Phrase, Protocol, Service, Span, Time, World, msg, phrase,
-    tr, trn,
 };
 
 use super::beat::Beat;
@@ -37,12 +36,6 @@ pub const ONE_EVENT_A_CHANGE: Definition = Definition {
 pub const KEEPS_JUDGING: Definition = Definition {
     name: "keeps-judging",
     means: "A monitor that is up keeps monitoring: no error stops it.",
-};
-
-/// The goal of every failure-detection lab: all opinions are correct.
-pub const ALL_JUDGED_RIGHT: Definition = Definition {
-    name: "all-judged-right",
-    means: "Every monitor that is up classifies every node correctly.",
 };
 
 /// A monitor's opinion of one node.
@@ -299,8 +292,7 @@ impl Pairs {
             return Ok(());
         }
 
-        let why = trn!(
-            reported,
+        let why = phrase!([reported]
             "{reported} suspicions reported although {began} began, {withdrawn} withdrawn \
              although {ended} ended",
             "{reported} suspicions reported although {began} began, {withdrawn} withdrawn \
@@ -368,7 +360,7 @@ impl Pairs {
         match checked.iter().find(missed) {
             None => Ok(()),
             Some(MonitoringPair { watcher, watched: of, .. }) => {
-                let why = tr!(
+                let why = phrase!(
                     "{of} has been silent for more than {bound}, but {watcher} still trusts it"
                 );
                 Err(Broken { invariant: SUSPECTS_THE_DEAD.name, why })
@@ -487,8 +479,8 @@ impl MonitoringPair {
         }
 
         if stale {
-            let MonitoringPair { watcher, watched: of, .. } = self;
-            let why = tr!("{watcher} trusts {of} again without a newer message");
+            let MonitoringPair { watcher, watched: of, .. } = *self;
+            let why = phrase!("{watcher} trusts {of} again without a newer message");
             return Err(Broken { invariant: OLD_BEATS_REVIVE_NOBODY.name, why });
         }
         Ok(())

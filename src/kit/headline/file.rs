@@ -8,9 +8,9 @@ use faultline_sim::language::{Message, translate, translate_plural};
 use faultline_sim::stage::Priority;
 use faultline_sim::{Claim, Fact};
 
-use super::condition::Expression;
-use super::facts::Facts;
 use super::sentence::{Sentence, placeholders};
+use crate::Lab;
+use crate::condition::{Expression, Facts};
 
 /// The keys of an entry.
 const KEYS: [&str; 9] =
@@ -36,8 +36,8 @@ pub struct Entry {
     pub is_lasting: bool,
     say: Template,
     more: Template,
-    /// The number or list that selects the singular form.
-    count: Option<Expression>,
+    /// The argument, a number or a list, that selects the singular form.
+    count: Option<&'static str>,
     /// Each `true:` line, with its text. All of them must hold.
     conditions: Vec<(&'static str, Expression)>,
 }
@@ -59,25 +59,32 @@ struct Template {
 }
 
 impl HeadlineFile {
-    /// Parses a file. An error names the line.
-    pub fn parse(text: &'static str) -> Result<HeadlineFile, String> {
+    /// Parses a file with the readings of a lab. An error names the line.
+    pub fn parse(text: &'static str, lab: &Lab) -> Result<HeadlineFile, String> {
         let sections = keyed::sections(text)?;
-        let entries = sections.iter().map(Entry::parse);
+        let entries = sections.iter().map(|section| Entry::parse(section, lab));
         Ok(HeadlineFile { entries: entries.collect::<Result<_, _>>()? })
     }
 
-    /// Parses a file once per thread. A malformed file has no entries; every lab's tests rule that out.
-    pub fn cached(text: &'static str) -> Rc<HeadlineFile> {
+    /// Parses a file once per lab and thread. A malformed file has no entries; every lab's tests rule that out.
+    pub fn cached(text: &'static str, lab: &'static Lab) -> Rc<HeadlineFile> {
+        type Parsed = (&'static str, &'static Lab, Rc<HeadlineFile>);
         thread_local! {
-            static FILES: RefCell<Vec<(&'static str, Rc<HeadlineFile>)>> = const { RefCell::new(Vec::new()) };
+            static FILES: RefCell<Vec<Parsed>> = const { RefCell::new(Vec::new()) };
         }
+
         FILES.with_borrow_mut(|files| {
-            let known = files.iter().position(|(known, _)| std::ptr::eq(*known, text));
+            let known =
+                files.iter().position(|it| std::ptr::eq(it.0, text) && std::ptr::eq(it.1, lab));
             let index = known.unwrap_or_else(|| {
-                files.push((text, Rc::new(HeadlineFile::parse(text).unwrap_or_default())));
+                files.push((
+                    text,
+                    lab,
+                    Rc::new(HeadlineFile::parse(text, lab).unwrap_or_default()),
+                ));
                 files.len() - 1
             });
-            files[index].1.clone()
+            files[index].2.clone()
         })
     }
 
@@ -88,7 +95,7 @@ impl HeadlineFile {
 }
 
 impl Entry {
-    fn parse(section: &Section<'static>) -> Result<Entry, String> {
+    fn parse(section: &Section<'static>, lab: &Lab) -> Result<Entry, String> {
         let is_known = |field: &Field| KEYS.contains(&field.key) && field.qualifier.is_empty();
         if let Some(field) = section.fields.iter().find(|field| !is_known(field)) {
             return Err(field.error(format_args!("expected `[id]`, or a key of {KEYS:?}")));
@@ -97,8 +104,9 @@ impl Entry {
         let id = section.heading.id;
         let all = |key: &'static str| section.fields.iter().filter(move |field| field.key == key);
         let value = |key: &'static str| all(key).next().map(|field| field.value);
-        let expression =
-            |field: &Field<'static>| Expression::parse(field.value).map_err(|why| field.error(why));
+        let expression = |field: &Field<'static>| {
+            Expression::parse(field.value, lab.readings).map_err(|why| field.error(why))
+        };
         let invalid = |why: &str| Err(section.heading.error(format_args!("`{id}` {why}")));
 
         let priority = match value("priority") {
@@ -128,7 +136,7 @@ impl Entry {
             is_lasting: value("lasting") == Some("yes"),
             say: Template { other: say, one: value("say-one") },
             more: Template { other: value("more").unwrap_or_default(), one: value("more-one") },
-            count: all("count").next().map(expression).transpose()?,
+            count: value("count").map(|name| name.trim_matches(['{', '}'])),
             conditions: all("true")
                 .map(|field| Ok((field.value, expression(field)?)))
                 .collect::<Result<_, String>>()?,
@@ -175,7 +183,7 @@ impl Entry {
     }
 
     fn fill(&self, template: &Template, claim: &Claim) -> Sentence {
-        let count = match self.count.as_ref().and_then(|count| count.argument(claim)) {
+        let count = match self.count.and_then(|name| claim.argument(name)) {
             Some(Fact::Number(number)) => u64::try_from(*number).unwrap_or(0),
             other => other.map_or(0, |fact| fact.nodes().len() as u64),
         };
@@ -192,7 +200,7 @@ impl Entry {
     /// Checks the claim against the facts. The error quotes the line of the condition that does not hold.
     pub fn check(&self, claim: &Claim, facts: &Facts) -> Result<(), String> {
         for (text, condition) in &self.conditions {
-            match condition.holds(claim, facts) {
+            match condition.holds(facts, &claim.arguments) {
                 Ok(true) => {}
                 Ok(false) => return Err(format!("`{text}` is false")),
                 Err(why) => return Err(format!("`{text}`: {why}")),
@@ -223,6 +231,7 @@ mod tests {
     fn the_count_selects_the_singular_form() {
         let file = HeadlineFile::parse(
             "[down]\npriority: calm\ncount: {nodes}\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
+            &Lab::EMPTY,
         );
         let say = |count| {
             let nodes: Vec<_> = (1..=count).map(faultline_sim::NodeId::server).collect();
@@ -238,6 +247,7 @@ mod tests {
     fn the_count_may_name_its_argument_without_braces() {
         let file = HeadlineFile::parse(
             "[down]\npriority: calm\ncount: nodes\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
+            &Lab::EMPTY,
         );
         let claim = claim!(down, nodes = vec![faultline_sim::NodeId::server(1)]);
         assert_eq!(file.unwrap().entries[0].say(&claim).text, "n1 is down.");
@@ -251,10 +261,11 @@ mod tests {
             ("\n[a]\npriority: calm\nsay: No condition.", 2),
             ("[a]\npriority: high\nsay: A.\ntrue: failed", 1),
             ("[a]\npriority: calm\nsay: A.\ntrue: failed and", 4),
+            ("[a]\npriority: calm\nsay: A.\ntrue: faild", 4),
             ("[a]\npriority: calm\nsay: {unchecked}.\ntrue: failed", 1),
             ("[a]\npriority: calm\nsay: A.\ntrue: failed\n[a]", 5),
         ] {
-            let error = HeadlineFile::parse(text).unwrap_err();
+            let error = HeadlineFile::parse(text, &Lab::EMPTY).unwrap_err();
             assert!(error.starts_with(&format!("line {line}:")), "{text}: {error}");
         }
     }

@@ -3,13 +3,10 @@
 //! A lab's code reports a [`Claim`](faultline_sim::Claim): an id with arguments. The lab's `headlines.txt` has an [`Entry`] for that id.
 //! `docs/stage.md` describes the format.
 
-mod condition;
-mod facts;
 mod file;
 mod obstacle;
 mod sentence;
 
-pub use facts::Facts;
 pub use file::{Entry, Harm, HeadlineFile};
 pub use obstacle::Obstacle;
 pub use sentence::Sentence;

@@ -50,7 +50,7 @@ impl Obstacle {
 
     /// Returns whether a sentence describes an obstacle that the scene has. A scene does not distinguish a server's own
     /// faults from each other.
-    pub(super) fn is_in_scene(sentence: &str, scene: &Scene) -> bool {
+    pub(crate) fn is_in_scene(sentence: &str, scene: &Scene) -> bool {
         let nodes = scene.nodes.iter();
         let of_nodes = nodes
             .clone()

@@ -33,13 +33,14 @@ mod client;
 mod leader_state;
 mod message;
 mod monitor;
+mod readings;
 mod rules;
 mod storage;
 
 pub use client::JobClient;
 pub use leader_state::{Decision, LeaderState};
 pub use message::{Answer, JobMsg, JobTimer, Record, Request};
-pub use monitor::{CONFIG_FORWARD, DONE_ONCE, FENCED, IN_ORDER, JobMonitor, WRITES_KEPT};
+pub use monitor::{FENCED, JobMonitor, find_storage};
 pub use rules::{JobRule, reasons};
 pub use storage::Storage;
 

@@ -1,37 +1,15 @@
 //! Checks the results of a job from outside the system.
 
 use crate::Definition;
-use faultline_sim::language::translate;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Broken, Condition, Metric, NodeId, Outcome, Phrase, RequestLog, Service, SharedVec, Span, Time,
-    World, msg, phrase, tr,
+    Broken, Condition, NodeId, Outcome, Phrase, RequestLog, Service, SharedVec, Span, Time, World,
+    msg, phrase,
 };
 
 use super::client::Activity;
 use super::message::{Request, TaskId};
 use super::{Job, JobClient, JobView, LeaderState, Storage, node_index};
-
-/// Goal of the primary job: no accepted write is lost.
-pub const WRITES_KEPT: Definition = Definition {
-    name: "writes-kept",
-    means: "`job=primary`: the current leader has every write that was ever accepted.",
-};
-/// Goal of the lock job: writes reach the storage in token order.
-pub const IN_ORDER: Definition = Definition {
-    name: "in-order",
-    means: "`job=lock`: the storage has accepted no write of an earlier lock holder after one of a later holder.",
-};
-/// Goal of the tasks job: each task takes effect exactly once.
-pub const DONE_ONCE: Definition = Definition {
-    name: "done-once",
-    means: "`job=tasks`: every task that a worker took was done exactly once.",
-};
-/// Goal of the configuration job: reads are monotonic.
-pub const CONFIG_FORWARD: Definition = Definition {
-    name: "config-forward",
-    means: "`job=config`: no reader has used an older version after a newer one.",
-};
 
 /// Invariant of the lock job: fencing rejects every stale token.
 pub const FENCED: Definition = Definition {
@@ -44,7 +22,7 @@ pub const FENCED: Definition = Definition {
 pub struct JobMonitor {
     clients: Vec<ClientSnapshot>,
     /// Number of accepted writes.
-    accepted_writes: u64,
+    pub accepted_writes: u64,
     /// When the last write was accepted. This time is used to find the longest gap between two writes. That gap
     /// measures the failover time.
     last_write_accepted_at: Option<Time>,
@@ -53,9 +31,9 @@ pub struct JobMonitor {
     published_version: u32,
     /// Number of stale reads. A read is stale if a newer version than the one it returned had been confirmed before the
     /// read began.
-    stale_reads: u64,
+    pub stale_reads: u64,
     /// Number of times that a reader used an older version after a newer one.
-    non_monotonic_reads: u64,
+    pub non_monotonic_reads: u64,
     /// The tasks that workers have taken but that have had no effect yet.
     tasks_in_progress: Vec<TaskId>,
     /// Number of tasks that have taken effect more than once.
@@ -128,7 +106,7 @@ impl JobMonitor {
         self.tasks_in_progress.retain(|task| !storage.effects.contains_key(task));
 
         if P::jobs(world.config()).fencing && storage.late > 0 {
-            let why = tr!("late writes accepted by the storage: {count}", count = storage.late);
+            let why = phrase!("late writes accepted by the storage: {count}", count = storage.late);
             return Err(Broken { invariant: FENCED.name, why });
         }
         Ok(())
@@ -181,7 +159,7 @@ impl JobMonitor {
     }
 
     /// Returns the number of accepted writes that the leader lacks, or zero if there is no leader.
-    fn lost_writes<P: JobView>(&self, world: &World<P>) -> u64 {
+    pub fn lost_writes<P: JobView>(&self, world: &World<P>) -> u64 {
         let Some(state) = leader_state(world) else { return 0 };
         let of = |(index, seen): (usize, &ClientSnapshot)| {
             let writer = NodeId::new('w', index as u8 + 1);
@@ -194,7 +172,7 @@ impl JobMonitor {
 
     /// Returns the number of tasks that were done twice or forgotten. A task is forgotten if no worker has it and the
     /// current leader does not list it as open.
-    fn duplicated_or_lost_tasks<P: JobView>(&self, world: &World<P>) -> u64 {
+    pub fn duplicated_or_lost_tasks<P: JobView>(&self, world: &World<P>) -> u64 {
         let twice = self.duplicated_tasks;
         let Some(state) = leader_state(world) else { return twice };
         let forgotten = |&&task: &&TaskId| {
@@ -205,7 +183,7 @@ impl JobMonitor {
     }
 
     /// Returns the longest period without an accepted write, including the period since the last accepted write.
-    fn longest_time_without_write<P: JobView>(&self, world: &World<P>) -> Span {
+    pub fn longest_time_without_write<P: JobView>(&self, world: &World<P>) -> Span {
         let now = self.last_write_accepted_at.map_or(Span::ZERO, |since| world.now().since(since));
         self.longest_write_gap.max(now)
     }
@@ -301,7 +279,9 @@ impl JobMonitor {
             Job::Config => return,
         };
 
-        log.set_damage(amount, || tr!("{label}: {value}", label = translate(what), value = amount));
+        log.set_damage(amount, || {
+            phrase!("{label}: {value}", label = Phrase::key(what), value = amount)
+        });
     }
 
     /// Returns how many clients are waiting too long or got a wrong result, or `None` if the run has no job. The
@@ -330,63 +310,10 @@ impl JobMonitor {
         let failing = waiting.max(self.wrong_results(world)).min(u64::from(total)) as u32;
         Some(Service { users: "users", failing, total, failed: failing > 0, unmet_need: None })
     }
-
-    /// Returns whether a job goal holds, or `None` if there is no such goal.
-    pub fn holds<P: JobView>(&self, goal: &str, world: &World<P>) -> Option<bool> {
-        Some(match goal {
-            "writes-kept" => self.lost_writes(world) == 0,
-            "in-order" => find_storage(world).is_none_or(|storage| storage.late == 0),
-            "done-once" => self.duplicated_or_lost_tasks(world) == 0,
-            "config-forward" => self.non_monotonic_reads == 0,
-            _ => return None,
-        })
-    }
-
-    /// Returns the job's two or three metrics, or an empty list if the run has no job.
-    pub fn metrics<P: JobView>(&self, world: &World<P>) -> Vec<Metric> {
-        let metric = |name, unit, value| Metric { name, unit, value };
-        let of_storage = |figure: fn(&Storage) -> u64| find_storage(world).map_or(0, figure);
-
-        match P::jobs(world.config()).job {
-            None => Vec::new(),
-            Some(Job::Primary) => vec![
-                metric(msg!("writes accepted"), msg!("writes"), self.accepted_writes),
-                metric(super::WRITES_LOST_METRIC, msg!("writes"), self.lost_writes(world)),
-                metric(
-                    msg!("longest without a write"),
-                    "µs",
-                    self.longest_time_without_write(world).us(),
-                ),
-            ],
-            Some(Job::Lock) => vec![
-                metric(msg!("late writes"), msg!("writes"), of_storage(|storage| storage.late)),
-                metric(
-                    msg!("writes fenced off"),
-                    msg!("writes"),
-                    of_storage(|storage| storage.fenced),
-                ),
-            ],
-            Some(Job::Tasks) => vec![
-                metric(
-                    msg!("tasks done"),
-                    msg!("tasks"),
-                    of_storage(|storage| storage.effects.len() as u64),
-                ),
-                metric(
-                    msg!("done twice or not at all"),
-                    msg!("tasks"),
-                    self.duplicated_or_lost_tasks(world),
-                ),
-            ],
-            Some(Job::Config) => vec![
-                metric(msg!("stale reads"), msg!("reads"), self.stale_reads),
-                metric(msg!("reads that went back"), msg!("reads"), self.non_monotonic_reads),
-            ],
-        }
-    }
 }
 
-fn find_storage<P: JobView>(world: &World<P>) -> Option<&Storage> {
+/// Returns the storage, if the job has one and it is not down.
+pub fn find_storage<P: JobView>(world: &World<P>) -> Option<&Storage> {
     let id = *world.roster().all('s').first()?;
     world.nodes().find(|(node, ..)| *node == id).and_then(|(_, _, node)| node.storage())
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_sim::panel::{Line, Mark, Scale};
 use faultline_sim::world::{StepKind, World};
-use faultline_sim::{Broken, Condition, NodeId, Panel, Service, Span, Time, tr, trn};
+use faultline_sim::{Broken, Condition, NodeId, Panel, Service, Span, Time, phrase};
 
 use super::health::Health;
 use super::latency::Latencies;
@@ -189,8 +189,7 @@ impl Flow {
             let earlier_threads =
                 earlier_health.as_ref().map_or(0, |health| health.threads(pool.room.threads));
             if now.0 > busy.max(threads).max(earlier_threads) {
-                let why = trn!(
-                    now.0,
+                let why = phrase!([now.0]
                     "{id} uses {busy} threads and has {threads}",
                     "{id} uses {busy} threads and has {threads}",
                     busy = now.0
@@ -199,7 +198,7 @@ impl Flow {
             }
 
             if now.1 > waiting.max(pool.room.queue) {
-                let why = tr!(
+                let why = phrase!(
                     "the queue of {id} holds {waiting}, and its limit is {limit}",
                     waiting = now.1,
                     limit = pool.room.queue

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_sim::panel::{Line, Scale};
-use faultline_sim::{Metric, Panel, Span, Time, Value, msg};
+use faultline_sim::{Panel, Span, Time, Value};
 
 /// The percentiles that are shown, with their labels.
 pub(crate) const PERCENTILES: [(&str, u64); 3] = [("p50", 50), ("p95", 95), ("p99", 99)];
@@ -96,16 +96,6 @@ impl Latencies {
     pub fn panels(&self, now: Time) -> [Panel; 2] {
         let lines = PERCENTILES.map(|(name, percent)| self.line(name, percent, now));
         [over_time(lines.into()), of_run(&[("all", self)])]
-    }
-
-    /// Returns p50, p95 and p99 of the whole run in microseconds. They are zero if no request was served.
-    pub fn metrics(&self) -> [Metric; 3] {
-        let metric = |(name, percent)| {
-            let value = self.percentile(percent).unwrap_or_default().us();
-            Metric { name, unit: "µs", value }
-        };
-        [(msg!("latency p50"), 50), (msg!("latency p95"), 95), (msg!("latency p99"), 99)]
-            .map(metric)
     }
 }
 

@@ -3,14 +3,13 @@
 use std::rc::Rc;
 
 use crate::id::StepIndex;
-use crate::language::translate;
 use crate::requests::{Outcome, RequestLog};
 use crate::time::{Span, Time};
-use crate::{Phrase, msg, tr};
+use crate::{Broken, Phrase, msg, phrase};
 
 use super::blame::Signs;
 use super::evidence::{Harm, Weight};
-use super::{FaultRecord, FaultStage, Ledger, NOT_SERVED, RunPoint, ServiceNote};
+use super::{FaultRecord, FaultStage, Ledger, RunPoint, ServiceNote, SystemError};
 
 /// Upper bound on how long the system must stay free of errors and failures before a recovery is confirmed.
 pub const HOLD_MAX: Span = Span::from_secs(5);
@@ -18,30 +17,14 @@ pub const HOLD_MAX: Span = Span::from_secs(5);
 /// Error text for a system whose only symptom is that it serves fallbacks.
 const DEGRADED_TEXT: &str = msg!("recent answers were reduced");
 
-/// An error, and its translation for the fault records.
-#[derive(Debug)]
-pub(super) struct Error {
-    pub phrase: Phrase,
-    pub text: String,
-}
-
-impl Error {
-    /// Returns a number that is the same in every language.
-    pub fn id(&self) -> u64 {
-        let mut digest = crate::Digest::default();
-        std::hash::Hash::hash(&self.phrase, &mut digest);
-        digest.value()
-    }
-}
-
 /// Observations of the system at one instant, from which the ledger updates the faults.
 pub struct Findings<'a> {
     /// Description of the incorrect internal state, if any.
     pub error: Option<Phrase>,
     /// See [`Spec::latent_error`](crate::Spec::latent_error).
     pub latent_error: Option<Phrase>,
-    /// Description of the invariant that this step violated, if any.
-    pub violated: Option<String>,
+    /// The invariant that this step violated, if any.
+    pub violated: Option<Broken>,
     /// The clients' requests and their outcomes.
     pub requests: &'a RequestLog,
     /// Whether a repair in progress may interrupt the service again. See
@@ -111,6 +94,7 @@ impl Ledger {
         let harm = self.weigh_outcomes(requests, at.time);
         let mut service = requests.service();
         let error = error.or_else(|| requests.is_degraded().then(|| Phrase::key(DEGRADED_TEXT)));
+        let error = error.map(SystemError::Described);
         let is_healthy = error.is_none() && !service.failed;
         // Start-up excuses missing answers, but not damage.
         self.has_worked |= requests.is_damaged_now();
@@ -146,11 +130,11 @@ impl Ledger {
             is_worse: spreads
                 || violated.is_some()
                 || harm != Harm::None && requests.is_damaged_now(),
-            has_new_error: error.is_some() && !self.is_current_error(error.as_ref()),
+            has_new_error: error.is_some() && error.as_ref() != self.error(),
             harm,
         };
-        let not_served = is_failing.then_some(Phrase::verbatim(NOT_SERVED));
-        let error = violated.map(Phrase::verbatim).or(error).or(not_served);
+        let not_served = is_failing.then_some(SystemError::NotServed);
+        let error = violated.map(SystemError::Violated).or(error).or(not_served);
         self.record_error_state(error, is_failing, at);
         self.observations.record_failure(service.failed, requests, at.time, step);
         self.service = Some(service);
@@ -194,13 +178,13 @@ impl Ledger {
         }
     }
 
-    fn record_error_state(&mut self, error: Option<Phrase>, is_failing: bool, at: RunPoint) {
+    fn record_error_state(&mut self, error: Option<SystemError>, is_failing: bool, at: RunPoint) {
         let now = at.time;
         if error.is_some() || self.error.is_some() {
             self.last_unhealthy_at = now;
         }
-        if !self.is_current_error(error.as_ref()) {
-            self.error = error.map(|phrase| Rc::new(Error { text: phrase.to_string(), phrase }));
+        if error.as_ref() != self.error() {
+            self.error = error.map(Rc::new);
             self.error_since = Some(at);
         }
 
@@ -264,7 +248,9 @@ impl Ledger {
         // An error that has outlived all of its known causes belongs to the next fault that is detected.
         let has_cause =
             |it: &usize| self.faults[*it].present && self.faults[*it].has(FaultStage::Error);
-        if self.error() != Some(NOT_SERVED) && !self.non_dormant_indices.iter().any(has_cause) {
+        if self.error() != Some(&SystemError::NotServed)
+            && !self.non_dormant_indices.iter().any(has_cause)
+        {
             let detected = self.step_changes.iter().filter(|it| it.stage == FaultStage::Detected);
             let detected = detected.filter_map(|change| self.index_of(change.fault?));
             erring.extend(detected.filter(|it| self.faults[*it].present));
@@ -278,8 +264,10 @@ impl Ledger {
             // An error that another fault has caused stays on that fault's row.
             let is_foreign = self.is_failing && !harmful.is_empty() && !signs.has_new_error;
             let is_foreign = is_foreign && harmful.iter().any(|it| self.has_described_error(*it));
-            let error = self.error().filter(|error| !is_foreign && *error != NOT_SERVED);
-            let error = error.or(requests.damage()).unwrap_or(NOT_SERVED).to_string();
+            let error =
+                self.error().filter(|error| !is_foreign && **error != SystemError::NotServed);
+            let error = error.map(SystemError::phrase).or(requests.damage().cloned());
+            let error = error.unwrap_or_else(|| SystemError::NotServed.phrase());
             for index in erring {
                 if !self.faults[index].has_reached_since_recovery(FaultStage::Error) {
                     self.mark_activated(index, at);
@@ -299,13 +287,8 @@ impl Ledger {
 
     /// Returns whether the fault's history describes the current error.
     fn has_described_error(&self, index: usize) -> bool {
-        let note = self.faults[index].reached(FaultStage::Error).map(|it| it.note.as_str());
-        let id = self.evidence[index].error_id.zip(self.error.as_ref());
-        note == self.error() && id.is_none_or(|(id, current)| id == current.id())
-    }
-
-    fn is_current_error(&self, phrase: Option<&Phrase>) -> bool {
-        phrase == self.error.as_ref().map(|it| &it.phrase)
+        let note = self.faults[index].reached(FaultStage::Error).map(|it| &it.note);
+        note == self.error().map(SystemError::phrase).as_ref()
     }
 
     /// Records an error that has replaced a fault's first error and has lasted for a settling time, such as the split
@@ -325,7 +308,7 @@ impl Ledger {
             && fault.history.last().is_some_and(|last| last.step <= since.step)
             && self.newest_suspect(Weight::Major, is_rival).is_none()
         {
-            let error = self.error().unwrap_or_default().to_string();
+            let error = self.error().map(SystemError::phrase).unwrap_or_default();
             self.enter_stage(index, FaultStage::Error, since, &|| error.clone());
             // The fault has not changed its stage, so the step reports nothing.
             self.step_changes.pop();
@@ -346,17 +329,17 @@ impl Ledger {
             let is_recovered = self.flaw_recovery_due().is_some_and(|due| due <= at.time);
             if let Some(index) = index.filter(|&index| is_recovered && self.faults[index].harms()) {
                 self.enter_stage(index, FaultStage::Recovered, at, &|| {
-                    tr!("its wrong answers have stopped").into()
+                    phrase!("its wrong answers have stopped")
                 });
             }
             return;
         };
 
         let index = index.filter(|&index| self.faults[index].present);
-        let index = index.unwrap_or_else(|| self.introduce_design_flaw(flaw.into(), at));
+        let index = index.unwrap_or_else(|| self.introduce_design_flaw(flaw, at));
         self.design_flaw = Some((self.faults[index].id, at.time));
         if !self.faults[index].harms() {
-            self.enter_stage(index, FaultStage::Error, at, &|| flaw.into());
+            self.enter_stage(index, FaultStage::Error, at, &|| flaw.clone());
             let note = ServiceNote::Flawed(requests.service());
             self.enter_service_stage(index, FaultStage::Failure, at, note);
         }
@@ -438,8 +421,8 @@ impl Ledger {
             .clone()
             .map(|it| if it.failed { requests.service_without_flaw() } else { it });
 
-        let error = self.error().map(String::from);
-        let damage = requests.damage().map(String::from);
+        let error = self.error().cloned();
+        let damage = requests.damage().cloned();
         let note = ServiceNote::Recovered { service, error, damage };
 
         let time = self.healthy_since(&self.faults[index]).unwrap_or(at.time);
@@ -480,7 +463,7 @@ impl Ledger {
                     && let Some((stage, note)) = fault.stage_once_settled()
                 {
                     let note = self.describe_tolerated_harm(index, requests).unwrap_or(note);
-                    self.enter_stage(index, stage, at, &|| translate(note).into());
+                    self.enter_stage(index, stage, at, &|| Phrase::key(note));
                 }
             }
         }

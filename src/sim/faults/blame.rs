@@ -1,9 +1,10 @@
 //! Decides which faults are responsible for an error or a failure.
 
+use crate::Phrase;
 use crate::id::StepIndex;
+use crate::phrase;
 use crate::requests::RequestLog;
 use crate::time::{Span, Time};
-use crate::tr;
 
 use super::evidence::{FaultKind, Harm, SIGNIFICANT_DELAY, Weight};
 use super::{
@@ -64,11 +65,13 @@ impl Ledger {
                 let (stage, note, service) = match &self.service {
                     Some(service) if self.is_failing && self.has_failed(index) => {
                         let note = ServiceNote::Failed { service: service.clone(), after: None };
-                        (FaultStage::Failure, note.to_string(), Some(Box::new(note)))
+                        (FaultStage::Failure, note.phrase(), Some(Box::new(note)))
                     }
-                    Some(_) | None => {
-                        (FaultStage::Error, self.error().unwrap_or_default().to_string(), None)
-                    }
+                    Some(_) | None => (
+                        FaultStage::Error,
+                        self.error().map(super::SystemError::phrase).unwrap_or_default(),
+                        None,
+                    ),
                 };
 
                 let fault = Some(self.faults[index].id);
@@ -460,13 +463,14 @@ impl Ledger {
     }
 
     /// Creates the record of the design flaw. The record is backdated to the last change of a setting.
-    pub(super) fn introduce_design_flaw(&mut self, description: String, at: RunPoint) -> usize {
+    pub(super) fn introduce_design_flaw(&mut self, flaw: &Phrase, at: RunPoint) -> usize {
         let changed = self.interventions.iter().rfind(|intervention| intervention.param.is_some());
         let index = self.introduce_backdated(
-            description,
+            crate::language::in_english(|| flaw.to_string()),
             changed.map_or(RUN_START, |intervention| intervention.at),
             at,
         );
+        self.record_mut(index).flaw = Some(flaw.clone());
         self.mark_activated(index, at);
         index
     }
@@ -521,7 +525,7 @@ impl Ledger {
     pub(super) fn mark_activated(&mut self, index: usize, at: RunPoint) {
         if !self.faults[index].has(FaultStage::Activated) {
             self.enter_stage(index, FaultStage::Activated, at, &|| {
-                tr!("it has its first effect").into()
+                phrase!("it has its first effect")
             });
         }
     }

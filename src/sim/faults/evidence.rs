@@ -52,8 +52,6 @@ pub(super) enum Weight {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Evidence {
     pub kind: FaultKind,
-    /// The id of the latest error in the fault's history, because different errors may have the same translation.
-    pub error_id: Option<u64>,
     /// Number of obstructed requests that were harmed.
     harmed: u64,
     /// Number of obstructed requests that were served nevertheless.

@@ -55,6 +55,7 @@
 
 mod assess;
 mod blame;
+mod error;
 mod evidence;
 mod inputs;
 mod interventions;
@@ -65,6 +66,7 @@ mod record;
 mod stage;
 
 pub use assess::{Findings, HOLD_MAX};
+pub use error::SystemError;
 pub(crate) use evidence::{FOREVER, FaultKind, SIGNIFICANT_DELAY};
 pub(crate) use inputs::FaultInputs;
 pub use note::ServiceNote;
@@ -77,7 +79,8 @@ use std::rc::Rc;
 
 use serde::Serialize;
 
-use crate::{Input, msg, tr};
+use crate::Phrase;
+use crate::{Input, msg, phrase};
 
 use super::id::{FaultId, NodeId, StepIndex};
 use super::spec::Service;
@@ -100,9 +103,6 @@ pub struct Alarm {
     /// The cause: the fault that silenced the suspect, or the settings that made the suspicion premature.
     pub fault: Option<FaultId>,
 }
-
-/// Error text for a failure whose underlying error is unknown.
-pub const NOT_SERVED: &str = msg!("users are not served");
 
 /// Maximum number of fault records kept. The same limit applies to false alarms. The oldest fault that has ended and
 /// does no harm is evicted first.
@@ -144,7 +144,7 @@ pub struct Ledger {
     /// minimum time that must pass without errors before the fault counts as recovered.
     intermittent_faults: Vec<(FaultId, Span)>,
     /// The internal error after the last step, if any.
-    error: Option<Rc<assess::Error>>,
+    error: Option<Rc<SystemError>>,
     /// When `error` got its present description, unless that description has already been recorded as lasting.
     error_since: Option<RunPoint>,
     /// Whether clients are being harmed by anything other than the design flaw.
@@ -222,9 +222,9 @@ impl Ledger {
         &self.step_changes
     }
 
-    /// Returns the description of the current internal error, if any.
-    pub fn error(&self) -> Option<&str> {
-        self.error.as_ref().map(|it| it.text.as_str())
+    /// Returns the current internal error, if any.
+    pub fn error(&self) -> Option<&SystemError> {
+        self.error.as_deref()
     }
 
     /// Returns how users are being served, or `None` before the first step.
@@ -269,6 +269,7 @@ impl Ledger {
         let record = FaultRecord {
             id,
             what: description,
+            flaw: None,
             present: true,
             ended: None,
             history: Vec::new(),
@@ -278,7 +279,7 @@ impl Ledger {
         Rc::make_mut(&mut self.faults).push(Rc::new(record));
         Rc::make_mut(&mut self.evidence).push(evidence::Evidence::default());
         let last = self.faults.len() - 1;
-        self.enter_stage(last, FaultStage::Introduced, at, &String::new);
+        self.enter_stage(last, FaultStage::Introduced, at, &Phrase::default);
         id
     }
 
@@ -339,7 +340,7 @@ impl Ledger {
         &mut self,
         id: FaultId,
         at: RunPoint,
-        note: &dyn Fn() -> String,
+        note: &dyn Fn() -> Phrase,
     ) {
         let Some(index) = self.index_of(id) else { return };
         if !self.faults[index].has(FaultStage::Activated) {
@@ -365,7 +366,7 @@ impl Ledger {
         id: Option<FaultId>,
         by: NodeId,
         at: RunPoint,
-        note: &dyn Fn() -> String,
+        note: &dyn Fn() -> Phrase,
     ) {
         let mut known = id.and_then(|id| self.index_of(id));
         if known.is_some_and(|index| self.is_imperceptible(index)) {
@@ -415,7 +416,7 @@ impl Ledger {
                 index,
                 FaultStage::Detected,
                 RunPoint { node: Some(by), ..at },
-                &|| tr!("{by} is overloaded and rejects work"),
+                &|| phrase!("{by} is overloaded and rejects work"),
             );
         }
     }
@@ -448,7 +449,7 @@ impl Ledger {
         alarm.fault = Some(self.faults[index].id);
         let at = RunPoint { node: Some(alarm.by), ..at };
         self.enter_stage(index, FaultStage::FalseAlarm, at, &|| {
-            tr!(
+            phrase!(
                 "{node} suspects {suspect}, which could answer",
                 node = alarm.by,
                 suspect = alarm.of
@@ -493,24 +494,20 @@ impl Ledger {
         index: usize,
         stage: FaultStage,
         at: RunPoint,
-        note: &dyn Fn() -> String,
+        note: &dyn Fn() -> Phrase,
     ) {
         let RunPoint { time, step, node: by } = at;
         let note = note();
-        if stage == FaultStage::Error {
-            let id = self.error.as_ref().filter(|it| it.text == note).map(|it| it.id());
-            Rc::make_mut(&mut self.evidence)[index].error_id = id;
-        }
 
         self.open_fault_count = self.open_fault_count.max(1);
         let fault = Some(self.faults[index].id);
         self.step_changes.push(StageChange { fault, stage, by, note: note.clone(), service: None });
         match stage {
             FaultStage::Detected => {
-                self.observations.detections.add_instant(time, step, note.as_str().into())
+                self.observations.detections.add_instant(time, step, note.clone())
             }
             FaultStage::FalseAlarm => {
-                self.observations.false_alarms.add_instant(time, step, note.as_str().into())
+                self.observations.false_alarms.add_instant(time, step, note.clone())
             }
             _ => {}
         }
@@ -530,7 +527,7 @@ impl Ledger {
         at: RunPoint,
         note: ServiceNote,
     ) {
-        self.enter_stage(index, stage, at, &|| note.to_string());
+        self.enter_stage(index, stage, at, &|| note.phrase());
         self.step_changes.last_mut().expect("a stage was entered").service = Some(Box::new(note));
     }
 }

@@ -1,12 +1,10 @@
 //! What a fault's history says about the service, at a failure or a recovery.
 
-use std::fmt;
-
-use crate::language::translate;
+use super::SystemError;
 use crate::requests::Outcome;
-use crate::{Service, tr};
+use crate::{Phrase, Service, phrase};
 
-/// The state of the service when a fault entered a stage. `Display` gives the note in the fault's history.
+/// The state of the service when a fault entered a stage.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ServiceNote {
     /// The service fails.
@@ -23,9 +21,9 @@ pub enum ServiceNote {
         /// The service, if the lab has reported one.
         service: Option<Service>,
         /// An error that remains.
-        error: Option<String>,
+        error: Option<SystemError>,
         /// Damage that remains.
-        damage: Option<String>,
+        damage: Option<Phrase>,
     },
 }
 
@@ -39,33 +37,32 @@ impl ServiceNote {
     }
 
     /// Returns the note, with this text in place of the count of users.
-    pub fn describe(&self, service: String) -> String {
+    pub fn describe(&self, service: Phrase) -> Phrase {
         match self {
             ServiceNote::Failed { after, .. } => match after {
-                Some(Outcome::Wrong) => tr!("{service}, after a wrong result"),
-                Some(Outcome::Refused) => tr!("{service}, after an error message"),
+                Some(Outcome::Wrong) => phrase!("{service}, after a wrong result"),
+                Some(Outcome::Refused) => phrase!("{service}, after an error message"),
                 Some(Outcome::Late | Outcome::Unanswered) => {
-                    tr!("{service}, after a missed deadline")
+                    phrase!("{service}, after a missed deadline")
                 }
                 Some(Outcome::Correct | Outcome::Degraded) | None => service,
             },
-            ServiceNote::Flawed(_) => tr!("{service}, after a wrong answer"),
+            ServiceNote::Flawed(_) => phrase!("{service}, after a wrong answer"),
             ServiceNote::Recovered { error, damage, .. } => {
                 let mut note = service;
                 if let Some(error) = error {
-                    note = tr!("{note}; still wrong: {error}", error = translate(error));
+                    note = phrase!("{note}; still wrong: {error}", error = error.phrase());
                 }
                 if let Some(damage) = damage {
-                    note = tr!("{note}; lasting damage: {damage}");
+                    note = phrase!("{note}; lasting damage: {damage}");
                 }
                 note
             }
         }
     }
-}
 
-impl fmt::Display for ServiceNote {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.describe(self.service().map(ToString::to_string).unwrap_or_default()))
+    /// Returns the note in the fault's history.
+    pub fn phrase(&self) -> Phrase {
+        self.describe(self.service().map(Service::phrase).unwrap_or_default())
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::requests::{Outcome, RequestLog};
 use crate::{Phrase, Service, Span, StepIndex, Time};
 
-use super::{Ledger, NOT_SERVED};
+use super::{Ledger, SystemError};
 
 /// Maximum number of periods of one kind. Beyond it, the two with the shortest gap between them are merged.
 pub const PERIODS_MAX: usize = 256;
@@ -15,15 +15,15 @@ pub const PERIODS_MAX: usize = 256;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Observations {
     /// A new period begins when the description changes in more than its numbers.
-    pub errors: Periods<Phrase>,
+    pub errors: Periods<SystemError>,
     /// Each period has its first harm.
     pub failures: Periods<Harm>,
     /// Each period has its latest description.
-    pub damage: Periods<Rc<str>>,
+    pub damage: Periods<Phrase>,
     /// The instants at which a node noticed a problem, with their descriptions.
-    pub detections: Periods<Rc<str>>,
+    pub detections: Periods<Phrase>,
     /// The instants at which a node suspected another that could answer, with their descriptions.
-    pub false_alarms: Periods<Rc<str>>,
+    pub false_alarms: Periods<Phrase>,
 }
 
 /// The first harm of a failure.
@@ -188,28 +188,29 @@ impl Ledger {
     pub(super) fn record_wrong_state(
         &mut self,
         latent_error: Option<Phrase>,
-        damage: Option<&str>,
+        damage: Option<&Phrase>,
         now: Time,
         step: Option<StepIndex>,
     ) {
-        let reported = self.error.as_ref().filter(|it| it.text != NOT_SERVED);
-        let error = reported.map(|it| &it.phrase).or(latent_error.as_ref());
+        let reported = self.error.as_deref().filter(|it| **it != SystemError::NotServed);
+        let latent_error = latent_error.map(SystemError::Described);
+        let error = reported.or(latent_error.as_ref());
         let error = error.filter(|_| !self.is_starting(now, self.settle));
 
         let errors = &mut self.observations.errors;
         match (errors.ongoing(), error) {
             (_, None) => errors.end(now),
             (Some(old), Some(new)) if old == new => {}
-            (Some(old), Some(new)) if old.has_same_words(new) => errors.replace_detail(new.clone()),
+            (Some(old), Some(new)) if old.is_like(new) => errors.replace_detail(new.clone()),
             (_, Some(new)) => errors.begin(now, step, new.clone()),
         }
 
         let periods = &mut self.observations.damage;
         match (periods.ongoing(), damage) {
             (_, None) => periods.end(now),
-            (Some(old), Some(new)) if **old == *new => {}
-            (Some(_), Some(new)) => periods.replace_detail(new.into()),
-            (None, Some(new)) => periods.begin(now, step, new.into()),
+            (Some(old), Some(new)) if old == new => {}
+            (Some(_), Some(new)) => periods.replace_detail(new.clone()),
+            (None, Some(new)) => periods.begin(now, step, new.clone()),
         }
     }
 }

@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use crate::id::{FaultId, NodeId, StepIndex};
-use crate::msg;
 use crate::time::{Span, Time};
+use crate::{Phrase, msg};
 
 use super::stage::FaultStage;
 
@@ -16,6 +16,9 @@ pub struct FaultRecord {
     /// The input that injected the fault, in script syntax. For a fault in the initial settings, this is a description
     /// of the problem, or [`SETUP`](super::SETUP).
     pub what: String,
+    /// The translatable form of `what`, if the fault is a flaw of the design.
+    #[serde(skip)]
+    pub flaw: Option<Phrase>,
     /// Whether the fault is still present. A restart, a healed link or the end of a one-off effect clears this.
     pub present: bool,
     /// When the fault ended. An error or failure within one settling time after that is still blamed on this fault.
@@ -41,7 +44,7 @@ pub struct HistoryEntry {
     /// The node involved, such as the one that detected the fault.
     pub by: Option<NodeId>,
     /// A short description of what happened. May be empty.
-    pub note: String,
+    pub note: Phrase,
 }
 
 impl FaultRecord {

@@ -91,7 +91,7 @@ pub struct StageChange {
     /// The node involved, such as the one that detected the fault or completed the recovery.
     pub by: Option<NodeId>,
     /// A short description of what happened. May be empty.
-    pub note: String,
+    pub note: crate::Phrase,
     /// The facts behind `note`, if it is about the service.
     #[serde(skip)]
     pub service: Option<Box<ServiceNote>>,

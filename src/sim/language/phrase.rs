@@ -3,7 +3,9 @@
 use std::borrow::Cow;
 use std::fmt::{self, Display};
 
-use crate::NodeId;
+use serde::{Serialize, Serializer};
+
+use crate::{NodeId, Span};
 
 /// An untranslated text with its arguments. Create one with [`phrase!`](crate::phrase!). `Display` translates it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -13,7 +15,9 @@ pub struct Phrase(Content);
 enum Content {
     Template(&'static str, Vec<Phrase>),
     Plural(u64, [&'static str; 2], Vec<Phrase>),
+    Keyword(&'static str),
     Node(NodeId),
+    Span(Span),
     Number(i128),
     Verbatim(Cow<'static, str>),
 }
@@ -24,6 +28,11 @@ impl Phrase {
         Phrase(Content::Template(english, Vec::new()))
     }
 
+    /// Returns the phrase of a name in scripts, which is shown in words: `one-leader` as "one leader".
+    pub fn keyword(name: &'static str) -> Phrase {
+        Phrase(Content::Keyword(name))
+    }
+
     /// Returns a text that is shown as it is.
     pub fn verbatim(text: impl Into<Cow<'static, str>>) -> Phrase {
         Phrase(Content::Verbatim(text.into()))
@@ -31,7 +40,9 @@ impl Phrase {
 
     /// Returns whether two phrases differ at most in their numbers and their verbatim arguments.
     pub(crate) fn has_same_words(&self, other: &Phrase) -> bool {
-        let is_value = |it: &Phrase| matches!(it.0, Content::Number(_) | Content::Verbatim(_));
+        let is_value = |it: &Phrase| {
+            matches!(it.0, Content::Number(_) | Content::Span(_) | Content::Verbatim(_))
+        };
         let are_alike = |own: &[Phrase], others: &[Phrase]| {
             own.iter().zip(others).all(|(a, b)| is_value(a) && is_value(b) || a.has_same_words(b))
         };
@@ -59,15 +70,32 @@ impl Display for Phrase {
             Content::Plural(count, [one, other], arguments) => {
                 super::format_plural(*count, one, other, &values(arguments)).fmt(f)
             }
+            Content::Keyword(name) => super::translate(&name.replace('-', " ")).fmt(f),
             Content::Node(node) => node.fmt(f),
+            Content::Span(span) => span.fmt(f),
             Content::Number(number) => number.fmt(f),
             Content::Verbatim(text) => text.fmt(f),
         }
     }
 }
 
+/// The default phrase is empty.
+impl Default for Phrase {
+    fn default() -> Phrase {
+        Phrase::verbatim("")
+    }
+}
+
+/// A phrase is exported as its text.
+impl Serialize for Phrase {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
 /// Like [`tr!`](crate::tr!), but returns a [`Phrase`]. With a count in brackets, it is like [`trn!`](crate::trn!).
-/// An argument is a node, an integer, another phrase, or a `Vec` of one of these.
+/// An argument is a node, a duration, an integer, another phrase, a string that is shown as it is, or a `Vec` of one of
+/// these.
 ///
 /// ```
 /// let waiting = |count: u32| faultline_sim::phrase!([count] "a call waits", "{count} calls wait");
@@ -84,8 +112,9 @@ macro_rules! phrase {
 /// The functions to which `phrase!` expands. They mirror those of `tr!`.
 #[doc(hidden)]
 pub mod deferred {
-    use super::{Content, NodeId, Phrase};
+    use super::{Content, NodeId, Phrase, Span};
     pub use crate::language::count;
+    use crate::{MsgId, Ppm, Time};
 
     pub fn translate(key: &'static str) -> Phrase {
         Phrase::key(key)
@@ -132,13 +161,15 @@ pub mod deferred {
     arguments! {
         Phrase: |phrase| phrase.clone();
         NodeId: |node| Phrase(Content::Node(*node));
-        u8, u16, u32, u64, usize, i64: |number| Phrase(Content::Number(*number as i128));
+        Span: |span| Phrase(Content::Span(*span));
+        u8, u16, u32, u64, usize, i32, i64: |number| Phrase(Content::Number(*number as i128));
+        &str, String, char, MsgId, Ppm, Time, std::fmt::Arguments<'_>: |value| Phrase::verbatim(value.to_string());
     }
 
     impl<T: Argument> Argument for Vec<T> {
         fn to_phrase(&self) -> Phrase {
             let mut items = self.iter().map(Argument::to_phrase);
-            let last = items.next_back().unwrap_or(Phrase::verbatim(""));
+            let last = items.next_back().unwrap_or_default();
             match items.reduce(|items, item| phrase!("{items}, {item}")) {
                 Some(first) => phrase!("{first} and {last}"),
                 None => last,

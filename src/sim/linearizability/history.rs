@@ -4,7 +4,8 @@ use std::fmt::{Debug, Display};
 
 use super::OpId;
 use super::search::{Entry, Frontier, Move, Stop};
-use crate::{SharedVec, Time, tr};
+use crate::Phrase;
+use crate::{SharedVec, Time, phrase};
 
 /// Maximum number of unanswered writes to one object that may still take effect.
 pub const PENDING_MAX: usize = 128;
@@ -138,7 +139,7 @@ impl<O: Object> History<O> {
         answer: &O::Answer,
         now: Time,
         object: &impl Display,
-    ) -> Result<(), String> {
+    ) -> Result<(), Phrase> {
         let Some(mut ended) = self.take_awaited(op) else { return Ok(()) };
         ended.entry.operation.answered = Some((answer.clone(), now));
         self.answered.push(ended.entry.clone());
@@ -151,15 +152,19 @@ impl<O: Object> History<O> {
             Ok(frontier) => self.frontier = frontier,
             Err(Stop::TooManyOrders) => self.stop_checking(Verdict::Unknown),
             Err(Stop::Unexplained(_)) => {
-                let possible = self.possible_answers(ended.clone(), &moves).into_iter();
+                let possible =
+                    self.possible_answers(ended.clone(), &moves).into_iter().map(Phrase::verbatim);
                 self.stop_checking(Verdict::Broken);
-                return Err(tr!(
+                return Err(phrase!(
                     "no order of the operations on {object} explains that {client}'s {act} answered {answer}: it \
                      could only answer {possible}",
                     client = op.client,
-                    act = ended.entry.operation.act,
-                    possible =
-                        possible.reduce(|one, other| tr!("{one} or {other}")).unwrap_or_default(),
+                    object = object.to_string(),
+                    answer = answer.to_string(),
+                    act = ended.entry.operation.act.to_string(),
+                    possible = possible
+                        .reduce(|one, other| phrase!("{one} or {other}"))
+                        .unwrap_or_default(),
                 ));
             }
         }

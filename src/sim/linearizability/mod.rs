@@ -88,7 +88,7 @@ impl<K: Ord + Clone + fmt::Display> Store<K> {
 
     /// Records a response. If the response violates linearizability, returns an explanation. Only the first violation
     /// on each key is reported. A response to an unknown or abandoned operation is ignored.
-    pub fn respond(&mut self, op: OpId, key: K, answer: Answer) -> Result<(), String> {
+    pub fn respond(&mut self, op: OpId, key: K, answer: Answer) -> Result<(), crate::Phrase> {
         let Ok(index) = self.index_of(&key) else { return Ok(()) };
         Rc::make_mut(&mut self.histories[index].1).respond(op, &answer, self.now, &key)
     }

@@ -20,6 +20,7 @@ pub use outcome::{INTERVALS_MAX, Outcome, OutcomeCounts, RequestHistory};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use crate::Phrase;
 use crate::spec::Service;
 use crate::time::{Span, Time};
 
@@ -173,14 +174,14 @@ pub struct RequestLog {
     next_sample: Time,
     /// Number of clients whose harm has not been repaired yet.
     unrepaired_clients: u32,
-    damage: Option<Rc<str>>,
+    damage: Option<Rc<Phrase>>,
     /// The current and the peak amount of lasting damage, such as the number of lost writes.
     damage_amount: (u64, u64),
     damaged_at: Option<Time>,
     /// The client or item that damage harms, if the lab has named one.
     damaged_unit: Option<usize>,
-    permanent_damage: Option<Rc<str>>,
-    design_flaw: Option<Rc<str>>,
+    permanent_damage: Option<Rc<Phrase>>,
+    design_flaw: Option<Rc<Phrase>>,
     history: RequestHistory,
     /// See [`RequestLog::waited`].
     waited: (Span, u64),
@@ -245,7 +246,7 @@ impl RequestLog {
     }
 
     /// Returns a description of the damage that remains after the service has resumed, if any.
-    pub fn damage(&self) -> Option<&str> {
+    pub fn damage(&self) -> Option<&Phrase> {
         self.damage.as_deref().or(self.permanent_damage.as_deref())
     }
 
@@ -280,7 +281,7 @@ impl RequestLog {
     }
 
     /// Records a wrong answer that the design itself allows, regardless of injected faults. `flaw` names the cause.
-    pub fn answer_flawed(&mut self, id: u64, flaw: String) {
+    pub fn answer_flawed(&mut self, id: u64, flaw: Phrase) {
         self.design_flaw = Some(flaw.into());
         self.complete_request(id, u64::MAX, Outcome::Wrong, true);
     }
@@ -312,7 +313,7 @@ impl RequestLog {
 
     /// Reports how much lasting damage there is: lost writes, double charges. Each additional unit of `amount` counts
     /// as a wrong result.
-    pub fn set_damage(&mut self, amount: u64, describe: impl FnOnce() -> String) {
+    pub fn set_damage(&mut self, amount: u64, describe: impl FnOnce() -> Phrase) {
         let (before, greatest) = self.damage_amount;
         if amount == before {
             return;
@@ -325,13 +326,13 @@ impl RequestLog {
     }
 
     /// Reports one wrong result that cannot be repaired.
-    pub fn add_damage(&mut self, description: &str) {
+    pub fn add_damage(&mut self, description: Phrase) {
         self.permanent_damage.get_or_insert_with(|| description.into());
         self.record_damage(1);
     }
 
     /// Describes lasting damage without counting a wrong result, for a lab that decides by itself what a failure is.
-    pub fn report_damage(&mut self, description: &str) {
+    pub fn report_damage(&mut self, description: Phrase) {
         self.damage = Some(description.into());
     }
 

@@ -145,7 +145,7 @@ impl RequestLog {
     }
 
     /// Returns the description of the design flaw, if some client's latest answer is wrong because of that flaw.
-    pub(crate) fn active_design_flaw(&self) -> Option<&str> {
+    pub(crate) fn active_design_flaw(&self) -> Option<&crate::Phrase> {
         if self.client_statuses.iter().any(|it| it.is_caused_by_design_flaw) {
             self.design_flaw.as_deref()
         } else {

@@ -12,6 +12,7 @@ pub use slot::{Clock, PendingTimer, Slot};
 use std::hash::Hasher;
 use std::rc::Rc;
 
+use crate::Phrase;
 use crate::faults::{FOREVER, Ledger, RunPoint};
 use crate::id::{FaultId, NodeId, StepIndex};
 use crate::network::LinkSettings;
@@ -262,7 +263,7 @@ impl Core {
     }
 
     /// Holds an event at a paused node.
-    fn hold_event(&mut self, slot: usize, event: (EventKind, u64), note: &dyn Fn() -> String) {
+    fn hold_event(&mut self, slot: usize, event: (EventKind, u64), note: &dyn Fn() -> Phrase) {
         let slot = &mut self.slots[slot];
         slot.held_events.push(event);
         let fault = slot.down_fault.expect("a paused node has a pause fault");

@@ -6,8 +6,8 @@ use crate::faults::{FOREVER, HOLD_MAX};
 use crate::id::FaultId;
 use crate::input::{Input, InputError};
 use crate::network::LinkSettings;
+use crate::phrase;
 use crate::time::Time;
-use crate::tr;
 use crate::trace::{Cause, Change};
 use crate::view::{Condition, DeliveryOutcome};
 
@@ -185,7 +185,7 @@ impl Core {
             ValidatedInput::Fault(slot) => {
                 if let (Some(fault), Input::Fault(_, text)) = (fault, input) {
                     if !nodes.parsed_fault_is_latent() {
-                        let how = || tr!("it took effect at once").into();
+                        let how = || phrase!("it took effect at once");
                         self.ledger.record_activation(fault, self.last_step_position(), &how);
                     }
                     if nodes.parsed_fault_replaces() {
@@ -229,8 +229,7 @@ impl Core {
         self.discard_unsent(nodes, slot);
         if had_timers && let Some(fault) = fault {
             let moment = self.last_step_position();
-            self.ledger
-                .record_activation(fault, moment, &|| tr!("its pending work is gone").into());
+            self.ledger.record_activation(fault, moment, &|| phrase!("its pending work is gone"));
         }
     }
 
@@ -269,7 +268,8 @@ impl Core {
         let crashed_by = if !has_crashed_itself { crashed_by } else { None };
         if let Some(wiped) = self.slots[slot].wipe_fault.take() {
             let moment = self.last_step_position();
-            self.ledger.record_activation(wiped, moment, &|| tr!("{id} starts with an empty disk"));
+            self.ledger
+                .record_activation(wiped, moment, &|| phrase!("{id} starts with an empty disk"));
             self.end_fault(Some(wiped));
         }
 

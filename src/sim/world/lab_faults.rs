@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use crate::Phrase;
 use crate::faults::FOREVER;
 use crate::id::{FaultId, StepIndex};
+use crate::phrase;
 use crate::time::Span;
-use crate::tr;
 
 use super::core::Core;
 use super::nodes::Nodes;
@@ -118,7 +119,7 @@ impl Core {
             let rest = text.strip_prefix(prefix);
             if prefix.is_empty() || rest.is_some_and(|it| it.is_empty() || it.starts_with(' ')) {
                 self.ledger
-                    .record_activation(fault, moment, &|| tr!("it has its first effect").into());
+                    .record_activation(fault, moment, &|| phrase!("it has its first effect"));
                 self.obstruct_and_blame(fault, delay);
             }
         }
@@ -145,7 +146,7 @@ impl Core {
         &mut self,
         slot: usize,
         injected_in: Option<StepIndex>,
-        note: &str,
+        note: &Phrase,
     ) {
         let found: Vec<FaultId> = match injected_in {
             Some(step) => self
@@ -162,7 +163,7 @@ impl Core {
                 Some(fault),
                 self.slots[slot].id,
                 self.last_step_position(),
-                &|| note.into(),
+                &|| note.clone(),
             );
         }
     }
@@ -183,7 +184,7 @@ impl Core {
         } else {
             let fault = dormant[index].1;
             self.ledger.record_activation(fault, self.last_step_position(), &|| {
-                tr!("its trigger has occurred").into()
+                phrase!("its trigger has occurred")
             });
         }
     }

@@ -4,9 +4,9 @@ use std::hash::Hasher;
 
 use crate::id::{FaultId, MsgId, NodeId};
 use crate::network::LinkSettings;
+use crate::phrase;
 use crate::rng::{Purpose, Rng};
 use crate::time::{Span, Time};
-use crate::tr;
 use crate::trace::SentMessage;
 use crate::view::DeliveryOutcome;
 
@@ -49,7 +49,7 @@ impl Core {
     fn activate_slowdown_fault(&mut self, fault: Option<FaultId>, by: Span) {
         let moment = self.last_step_position();
         if let Some(fault) = fault {
-            self.ledger.record_activation(fault, moment, &|| tr!("one event took {by} longer"));
+            self.ledger.record_activation(fault, moment, &|| phrase!("one event took {by} longer"));
             self.obstruct_and_blame(fault, by);
         }
     }
@@ -116,7 +116,7 @@ impl Core {
     ) {
         self.links[link].last_disturbance = Some((fault, arrives_at));
         self.ledger.record_activation(fault, self.last_step_position(), &|| {
-            tr!("{msg} will arrive at another time")
+            phrase!("{msg} will arrive at another time")
         });
     }
 

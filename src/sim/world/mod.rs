@@ -46,7 +46,7 @@ use super::trace::{Digest, Step};
 use super::view::{Condition, Scene};
 use crate::practice::Viewpoint;
 
-use self::core::Core;
+pub(crate) use self::core::Core;
 pub use flights::{Flight, FlightKey};
 use nodes::ProtocolNodes;
 
@@ -56,7 +56,7 @@ pub(crate) const IN_FLIGHT_MAX: usize = 65_536;
 /// The complete state of a simulated distributed system.
 #[derive(Clone)]
 pub struct World<P: Protocol> {
-    core: Core,
+    pub(crate) core: Core,
     nodes: ProtocolNodes<P>,
 }
 
@@ -268,11 +268,6 @@ impl<P: Protocol> World<P> {
         self.core.next_msg_id - 1
     }
 
-    /// Returns how many of the [messages](World::messages_sent) were sent to or by a client.
-    pub fn client_messages(&self) -> u64 {
-        self.core.client_messages
-    }
-
     /// Returns the number of messages that are in flight or waiting at a paused node.
     pub fn in_flight(&self) -> usize {
         self.core.flights.len()
@@ -338,8 +333,7 @@ impl<P: Protocol> World<P> {
 
     /// Returns the node that has been down the longest, if any.
     pub fn longest_down(&self) -> Option<NodeId> {
-        let down = self.core.slots.iter().filter(|slot| slot.condition == Condition::Down);
-        down.min_by_key(|slot| slot.down_fault).map(|slot| slot.id)
+        self.core.longest_down()
     }
 
     /// Returns the time on a node's clock, which may drift, or `None` if the node does not exist.

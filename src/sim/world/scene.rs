@@ -27,7 +27,7 @@ impl Core {
             default_link: self.default_link,
             faults: self.ledger.shared_faults(),
             false_alarms: self.ledger.alarms().cloned().collect(),
-            error: self.ledger.error().map(str::to_string),
+            error: self.ledger.error().cloned(),
             service: self.ledger.service().cloned().unwrap_or(service),
             failures: self.ledger.failures().to_vec(),
             requests: Default::default(),
@@ -44,6 +44,12 @@ impl Core {
             fault_inputs: self.ledger.inputs.clone(),
             observations: self.ledger.observations.clone(),
         }
+    }
+
+    /// Returns the node that has been down for the longest time.
+    pub(crate) fn longest_down(&self) -> Option<crate::NodeId> {
+        let down = self.slots.iter().filter(|slot| slot.condition == crate::Condition::Down);
+        down.min_by_key(|slot| slot.down_fault).map(|slot| slot.id)
     }
 
     /// Returns whether each node that sends the users' requests is down or paused.

@@ -1,10 +1,11 @@
 //! Checks whether a suspicion is correct, and finds the fault that silenced the suspect.
 
+use crate::Phrase;
 use crate::faults::{Alarm, FaultStage, RunPoint, SIGNIFICANT_DELAY};
 use crate::id::{FaultId, NodeId, StepIndex};
+use crate::phrase;
 use crate::protocol::Reports;
 use crate::time::{Span, Time};
-use crate::tr;
 use crate::view::{Condition, Look};
 
 use super::core::{Core, Link, Slot};
@@ -119,9 +120,9 @@ impl Core {
         if own_pause.is_none() && self.cannot_answer(nodes, suspect, slot) {
             self.record_detection(fault, slot, suspect, &|| {
                 if by == suspect_id {
-                    tr!("{by} has found a fault in itself")
+                    phrase!("{by} has found a fault in itself")
                 } else {
-                    tr!("{by} suspects {suspect_id}")
+                    phrase!("{by} suspects {suspect_id}")
                 }
             });
         } else {
@@ -155,7 +156,7 @@ impl Core {
             let by = self.slots[slot].id;
             let (fault, _) = self.silence_cause(slot, suspect);
             let fault = fault.or_else(|| self.newest_triggered_fault(suspect));
-            self.record_detection(fault, slot, suspect, &|| tr!("{by} suspects {suspect_id}"));
+            self.record_detection(fault, slot, suspect, &|| phrase!("{by} suspects {suspect_id}"));
         } else if self.links[self.link_index(suspect, slot)].last_delivery == self.now
             && is_client(nodes, slot)
             && let Some(fault) = self.ledger.newest_harmful_fault()
@@ -164,7 +165,7 @@ impl Core {
             // A healthy server has passed on the error of a defective one.
             let by = self.slots[slot].id;
             self.record_detection(Some(fault), slot, suspect, &|| {
-                tr!("{by} suspects {suspect_id}")
+                phrase!("{by} suspects {suspect_id}")
             });
         }
     }
@@ -218,7 +219,7 @@ impl Core {
         self.blame_step_on_fault(fault);
         let by = self.slots[slot].id;
         self.record_detection(Some(fault), slot, suspect, &|| {
-            tr!("{by} times out waiting for {suspect_id}")
+            phrase!("{by} times out waiting for {suspect_id}")
         });
         true
     }
@@ -230,7 +231,7 @@ impl Core {
         fault: Option<FaultId>,
         slot: usize,
         suspect: usize,
-        note: &dyn Fn() -> String,
+        note: &dyn Fn() -> Phrase,
     ) {
         let by = self.slots[slot].id;
         let moment = self.last_step_position();

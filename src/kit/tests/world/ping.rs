@@ -162,6 +162,8 @@ impl Protocol for Ping {
 #[derive(Clone)]
 pub struct PingSpec;
 
+readings! { |_spec: &PingSpec, _world: &World<Ping>| }
+
 impl Spec<Ping> for PingSpec {
     fn new(_: &World<Ping>) -> PingSpec {
         PingSpec
@@ -180,16 +182,7 @@ impl Spec<Ping> for PingSpec {
     fn settle(&self, _: &World<Ping>) -> Span {
         Span::from_ms(500)
     }
-    fn holds(&self, _: &str, _: &World<Ping>) -> Option<bool> {
-        None
-    }
-    fn find(&self, _: &str, _: &World<Ping>) -> Option<NodeId> {
-        None
-    }
     fn beliefs(&self, _: &World<Ping>, _: NodeId) -> Vec<Belief> {
-        Vec::new()
-    }
-    fn metrics(&self, _: &World<Ping>) -> Vec<Metric> {
         Vec::new()
     }
 }

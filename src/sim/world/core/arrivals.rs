@@ -5,8 +5,8 @@ use std::hash::{Hash, Hasher};
 use super::Core;
 use crate::faults::FOREVER;
 use crate::id::FaultId;
+use crate::phrase;
 use crate::time::{Span, Time};
-use crate::tr;
 use crate::trace::{Cause, Held, Loss};
 use crate::view::{Condition, DeliveryOutcome};
 use crate::world::StepKind;
@@ -68,7 +68,7 @@ impl Core {
             self.origin = origin;
             self.flights.get_mut(index).expect("the message is in flight").fate =
                 DeliveryOutcome::Waiting;
-            return self.hold_event(to, (EventKind::Deliver(index), 0), &|| tr!("{id} waits"));
+            return self.hold_event(to, (EventKind::Deliver(index), 0), &|| phrase!("{id} waits"));
         }
 
         let flight = self.flights.take(index);
@@ -113,8 +113,8 @@ impl Core {
         }
         let moment = self.last_step_position();
         self.ledger.record_activation(fault, moment, &|| match flight.copy_of {
-            Some(_) => tr!("{id} from {from} arrived a second time"),
-            None => tr!("{id} from {from} arrived at another time"),
+            Some(_) => phrase!("{id} from {from} arrived a second time"),
+            None => phrase!("{id} from {from} arrived at another time"),
         });
     }
 
@@ -133,16 +133,16 @@ impl Core {
         let Flight { id, from, to, .. } = *flight;
         self.ledger.record_activation(fault, moment, &|| match why {
             Loss::Lost | Loss::Dropped | Loss::Overflow => {
-                tr!("{id} from {from} to {to} was lost")
+                phrase!("{id} from {from} to {to} was lost")
             }
-            Loss::Cut => tr!("{id} from {from} was lost at the cut"),
-            Loss::Corrupted => tr!("{id} from {from} arrived damaged"),
-            Loss::Down => tr!("{id} from {from} found {to} down"),
+            Loss::Cut => phrase!("{id} from {from} was lost at the cut"),
+            Loss::Corrupted => phrase!("{id} from {from} arrived damaged"),
+            Loss::Down => phrase!("{id} from {from} found {to} down"),
         });
 
         if why == Loss::Corrupted {
             self.ledger.record_detection(Some(fault), to, moment, &|| {
-                tr!("the checksum of {id} does not match")
+                phrase!("the checksum of {id} does not match")
             });
         }
     }

@@ -4,9 +4,9 @@ use std::fmt::Display;
 use std::ops::Range;
 
 use super::{Core, PendingTimer, Slot, reserve_if_empty};
+use crate::phrase;
 use crate::rng::{Purpose, Rng};
 use crate::time::Span;
-use crate::tr;
 use crate::trace::{Cause, Held, TimerSet};
 use crate::view::Condition;
 use crate::world::StepKind;
@@ -79,13 +79,16 @@ impl Core {
             self.begin_step(nodes, Some(slot), StepKind::Held, parent, cause);
             let timer = nodes.timer_name(slot, index);
             let event = (EventKind::Timer(slot as u16), seq);
-            return self.hold_event(slot, event, &|| tr!("its {timer} timer waits"));
+            return self.hold_event(slot, event, &|| {
+                phrase!("its {timer} timer waits", timer = timer.to_string())
+            });
         }
 
         self.begin_step(nodes, Some(slot), StepKind::Timer, parent, name.map(Cause::Timer));
         if let Some(fault) = self.slots[slot].skew_fault {
             let timer = nodes.timer_name(slot, index);
-            let note = || tr!("its {timer} timer ran on a skewed clock");
+            let note =
+                || phrase!("its {timer} timer ran on a skewed clock", timer = timer.to_string());
             self.ledger.record_activation(fault, self.last_step_position(), &note);
         }
         self.fire_timer(nodes, slot, index);

@@ -1,0 +1,75 @@
+//! The selector and the metrics that every lab has.
+
+use crate::faults::FaultStage;
+use crate::world::Core;
+use crate::{Fact, Outcome, Protocol, Reading, Readings, RequestLog, Span, World, readings};
+
+/// What a run's observers know beyond its world.
+pub struct Observers<'a> {
+    /// The clients' requests.
+    pub requests: &'a RequestLog,
+    /// The number of violated invariants.
+    pub violations: usize,
+    /// Whether the service is failing.
+    pub has_failed: bool,
+}
+
+readings! {
+    |core: &Core, seen: &Observers<'_>|
+
+    /// The node that is down. If several are, the one that has been down longest.
+    selector "down" => core.longest_down(),
+
+    /// The requests that have had a correct answer in time.
+    metric count "requests correct" => seen.count(Outcome::Correct),
+    /// The requests that have had a reduced answer in time.
+    metric count "requests degraded" => seen.count(Outcome::Degraded),
+    /// The wrong answers, and the confirmed results that were destroyed.
+    metric count "requests wrong" => seen.count(Outcome::Wrong),
+    /// The requests that were answered with an error message.
+    metric count "requests refused" => seen.count(Outcome::Refused),
+    /// The requests that were answered after their deadline.
+    metric count "requests late" => seen.count(Outcome::Late),
+    /// The requests that have had no answer by their deadline.
+    metric count "requests unanswered" => seen.count(Outcome::Unanswered),
+    /// The requests that were refused, or have had no answer by their deadline. During a failure, those that still
+    /// wait count too.
+    metric count "requests not served" => {
+        // Otherwise the run that rejects at once would seem to serve fewer.
+        let waiting = if seen.has_failed { seen.requests.waiting_for(Span::ZERO, core.now) } else { 0 };
+        seen.count(Outcome::Refused) + seen.count(Outcome::Unanswered) + u64::from(waiting)
+    },
+    /// The mean time until a request has its answer or reaches its deadline.
+    metric time "mean wait" => {
+        let (waited, requests) = seen.requests.waited();
+        Span(waited.us().checked_div(requests)?)
+    },
+    /// The time during which the service was failing.
+    metric time "downtime" => core.ledger.observations.failures.duration(core.now),
+    /// The suspicions of a node that could answer.
+    metric count "false suspicions" => core.ledger.observations.false_alarms.count(),
+    /// The time from the latest fault to its detection.
+    metric time "time to notice" => {
+        let fault = core.ledger.faults().last()?;
+        fault.reached(FaultStage::Detected)?.time.since(fault.introduced().time)
+    },
+    /// The messages that nodes have sent to each other, without those to or from clients.
+    metric count "messages between nodes" => core.next_msg_id - 1 - core.client_messages,
+    /// The messages to and from clients.
+    metric count "client messages" => core.client_messages,
+    /// The faults so far.
+    metric count "faults" => core.ledger.faults().count(),
+    /// The invariants that have been violated.
+    metric count "violations" => seen.violations,
+}
+
+impl Observers<'_> {
+    /// Computes one of the [common readings](READINGS). Returns `None` if it has no value now, or is not one of them.
+    pub fn read_common<P: Protocol>(&self, reading: &Reading, world: &World<P>) -> Option<Fact> {
+        world.core.read(reading, &[], self)
+    }
+
+    fn count(&self, outcome: Outcome) -> u64 {
+        self.requests.history().totals()[outcome]
+    }
+}
