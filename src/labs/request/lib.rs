@@ -90,12 +90,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-confirmed",
     promises: &[Promise::new("Charge a card twice", "charged-once")
         .with_failure_description("the card is charged twice for one payment")
         .relying_on(Assumption::DisksSurvive)],
-    selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["pay"])],
     scenarios: content::SCENARIOS,
@@ -108,6 +107,8 @@ pub static LAB: Lab = Lab {
         ("node=c1", "Shop | the shop"),
         ("node=s1", "Payment service | the payment service"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

@@ -1,12 +1,13 @@
 //! The external observer of a run, which can compare the client's payments with the server's charges.
 
 pub mod history;
+mod readings;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, LabContent, Metric, NodeId, Outcome, Phrase, Request,
-    RequestLog, Span, Spec, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec,
+    World, phrase,
 };
 
 use crate::protocol::node::{CLIENT, Client, Node, SUSPECT_AFTER_ATTEMPTS};
@@ -14,6 +15,7 @@ use crate::protocol::rules::Rule;
 use crate::view::headlines::{self, LatestPayment};
 use crate::view::{Payment, actions};
 use history::PaymentHistory;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -25,15 +27,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "Every payment that the client considers confirmed has been charged.",
     },
 ];
-
-goals! {
-    AllConfirmed: "Every payment is confirmed.",
-    InDoubt: "The client has sent a request again and still has no reply.",
-    Balanced: "There are as many charges as payments.",
-}
-
-pub static SELECTORS: &[Definition] =
-    &[Definition { name: "waiting", means: "The client, while it waits for a reply." }];
 
 /// Observes a run and checks its invariants. It counts payments and charges itself, because the nodes' own counts can
 /// be wrong.
@@ -48,8 +41,6 @@ pub struct RequestSpec {
 }
 
 impl Spec<Node> for RequestSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     fn new(_: &World<Node>) -> RequestSpec {
         RequestSpec {
             payments: 0,
@@ -80,11 +71,11 @@ impl Spec<Node> for RequestSpec {
 
         let RequestSpec { payments, charges, confirmed_payments: confirmed, .. } = *self;
         if charges > payments {
-            let why = tr!("charges: {charges}, payments: {payments}");
+            let why = phrase!("charges: {charges}, payments: {payments}");
             return Err(Broken { invariant: "charged-once", why });
         }
         if charges < confirmed {
-            let why = tr!("confirmed: {confirmed}, charged: {charges}");
+            let why = phrase!("confirmed: {confirmed}, charged: {charges}");
             return Err(Broken { invariant: "confirmed-is-charged", why });
         }
         Ok(())
@@ -112,13 +103,9 @@ impl Spec<Node> for RequestSpec {
         let extra = self.charges.saturating_sub(self.payments);
         let missing = self.confirmed_payments.saturating_sub(self.charges);
         log.set_damage(extra + missing, || match extra {
-            0 => tr!("a confirmed payment was never charged").into(),
-            1 => tr!("the card was charged twice").into(),
-            _ => trn!(
-                extra,
-                "the card was charged {extra} extra times",
-                "the card was charged {extra} extra times"
-            ),
+            0 => phrase!("a confirmed payment was never charged"),
+            1 => phrase!("the card was charged twice"),
+            _ => phrase!([extra] "the card was charged {extra} extra times", "the card was charged {extra} extra times"),
         });
 
         log.set_wronged((extra + missing > 0).into());
@@ -128,18 +115,6 @@ impl Spec<Node> for RequestSpec {
     /// payment.
     fn settle(&self, world: &World<Node>) -> Span {
         world.config().pause + world.config().timeout + world.config().timeout
-    }
-
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::AllConfirmed => client(world).is_some_and(|it| !it.is_waiting()),
-            Goal::InDoubt => is_payment_in_doubt(world),
-            Goal::Balanced => self.charges == self.payments,
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        (selector == "waiting" && client(world)?.is_waiting()).then_some(CLIENT)
     }
 
     /// Compares the number of charges known to the client with the true number.
@@ -177,18 +152,6 @@ impl Spec<Node> for RequestSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, &self.latest_payment, client(world))
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], _: &World<Node>) -> Option<Fact> {
-        self.headline_facts.fact(name)
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("payments"), unit: "", value: self.payments },
-            Metric { name: msg!("charges"), unit: "", value: self.charges },
-            Metric { name: msg!("asked again"), unit: msg!("requests"), value: self.retries },
-        ]
     }
 }
 

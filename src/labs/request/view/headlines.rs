@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, RequestLog, World, claim};
 
 use crate::protocol::node::{CLIENT, Client, Msg, Node, SERVER};
 use crate::protocol::rules::Rule;
@@ -43,9 +43,9 @@ pub fn claims(
 /// The facts that the conditions ask for, counted from the messages and the server's rules.
 #[derive(Clone, Default)]
 pub struct LatestPayment {
-    requests: usize,
-    charges: usize,
-    was_service_down: bool,
+    pub requests: usize,
+    pub charges: usize,
+    pub was_service_down: bool,
 }
 
 impl LatestPayment {
@@ -58,15 +58,6 @@ impl LatestPayment {
         self.requests += world.last_sent().filter(|(_, it)| matches!(it, Msg::Request(_))).count();
         if world.last_sent().any(|(_, it)| matches!(it, Msg::Reply(to) if *to >= number)) {
             self.charges += world.fired().filter(|rule| *rule == Rule::Charge).count();
-        }
-    }
-
-    pub fn fact(&self, name: &str) -> Option<Fact> {
-        match name {
-            "latest-requests" => Some(self.requests.into()),
-            "latest-charges" => Some(self.charges.into()),
-            "service-was-down" => Some(self.was_service_down.into()),
-            _ => None,
         }
     }
 }
