@@ -97,7 +97,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-served",
     promises: &[Promise::new(
         "Make a fault in the order service stop people from browsing",
@@ -114,7 +114,6 @@ pub static LAB: Lab = Lab {
         "design-flaw",
         "set rate",
     ])],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: &faults::FAULT_DEFINITIONS,
     targets: &[
@@ -164,6 +163,8 @@ pub static LAB: Lab = Lab {
         ("done=set spare on", "a second server is now in use"),
         ("done=set spare off", "the second server is no longer in use"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

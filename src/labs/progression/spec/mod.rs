@@ -1,12 +1,13 @@
 //! Invariants, goals and metrics. The invariants check that faults, errors and failures occur in that order.
 
 pub mod history;
+mod readings;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, LabContent, Metric, NodeId, Outcome, Phrase, Request,
-    RequestLog, Span, Spec, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec,
+    World, phrase,
 };
 
 use crate::protocol::message::PERSON_COUNT;
@@ -17,6 +18,7 @@ use crate::protocol::{people, service};
 use crate::view::headlines;
 use crate::view::{ServiceView, Shop, actions};
 use history::ServiceHistory;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -32,18 +34,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "An order service refuses or ignores an order only if its state is wrong.",
     },
 ];
-
-goals! {
-    AllServed: "All ten people got a page on their last visit.",
-    LookingWorks: "Everyone who only browses got a page on their last visit.",
-    Dormant: "The order service has a fault, but no fault has been activated since it started.",
-    StateWrong: "The state of the order service is wrong.",
-    Spreads: "All threads of the website are waiting for the order service: its failure has \
-        become a fault of the website.",
-}
-
-pub static SELECTORS: &[Definition] =
-    &[Definition { name: "failing", means: "The order service that hangs." }];
 
 /// Observer that checks the invariants and counts served and failed visits.
 #[derive(Clone)]
@@ -63,8 +53,6 @@ pub struct ProgressionSpec {
 }
 
 impl Spec<Node> for ProgressionSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     fn new(_: &World<Node>) -> ProgressionSpec {
         ProgressionSpec {
             has_activated_fault: [false; 2],
@@ -112,16 +100,19 @@ impl Spec<Node> for ProgressionSpec {
         let Some(Node::Service(service)) = world.node(node) else { return Ok(()) };
         let broken = |invariant, why| Err(Broken { invariant, why });
         if injected && activated {
-            return broken("condition-first", tr!("{node} got a fault that took effect at once"));
+            return broken(
+                "condition-first",
+                phrase!("{node} got a fault that took effect at once"),
+            );
         }
 
         match service.most_damaging_defect() {
             None if refused => {
-                broken("failure-has-an-error", tr!("{node} refused an order for no reason"))
+                broken("failure-has-an-error", phrase!("{node} refused an order for no reason"))
             }
             Some(_) if !self.has_activated_fault[service_index(node)] => broken(
                 "error-has-a-fault",
-                tr!("{node} is in a wrong state, but no fault has taken effect"),
+                phrase!("{node} is in a wrong state, but no fault has taken effect"),
             ),
             Some(_) | None => Ok(()),
         }
@@ -175,39 +166,13 @@ impl Spec<Node> for ProgressionSpec {
         // The first person only browses, so a double sale harms the second.
         log.set_damaged_unit(1);
         log.set_damage(self.oversold_count, || {
-            trn!(self.oversold_count, "a double sale reached a user", "double sales reached users")
+            phrase!([self.oversold_count] "a double sale reached a user", "double sales reached users")
         });
     }
 
     /// At a steady load, damage becomes an error within a few seconds.
     fn settle(&self, _: &World<Node>) -> Span {
         Span::from_secs(5)
-    }
-
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let service = service(world, ORDER_SERVICE);
-        Some(match Goal::named(goal)? {
-            Goal::AllServed => people(world).is_some_and(|it| it.unserved_count() == 0),
-            Goal::LookingWorks => {
-                let look =
-                    |it: &people::People| it.persons.iter().step_by(2).all(|it| it.was_served);
-                people(world).is_some_and(look)
-            }
-            Goal::Dormant => service.is_some_and(|it| {
-                !it.defects.is_empty() && it.defects.iter().all(|defect| !defect.is_active)
-            }),
-            Goal::StateWrong => service.is_some_and(|it| it.most_damaging_defect().is_some()),
-            Goal::Spreads => all_threads_blocked(world),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let hangs = |node: &NodeId| service(world, *node).is_some_and(|it| it.hang_cause.is_some());
-        if selector == "failing" {
-            [ORDER_SERVICE, SPARE_SERVICE].into_iter().find(hangs)
-        } else {
-            None
-        }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
@@ -227,24 +192,6 @@ impl Spec<Node> for ProgressionSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, requests, &self.history, self.served_in_a_row).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        match name {
-            "has-failed-order" => Some(self.history.has_failed_order.into()),
-            "stalled" => Some(self.history.is_stalled(world).into()),
-            "served-in-a-row" => Some(self.served_in_a_row.into()),
-            "out-of-memory" => Some(crate::view::headlines::is_out_of_memory(world).into()),
-            "uses-second-server" => Some(world.config().spare.into()),
-            _ => None,
-        }
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("pages"), unit: "", value: self.served_visits },
-            Metric { name: msg!("pages that did not come"), unit: "", value: self.failed_visits },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
