@@ -112,7 +112,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "settled",
     promises: &[Promise::new("Make the supervisor give up", "not given-up").with_actions(&[
         "exit",
@@ -120,7 +120,6 @@ pub static LAB: Lab = Lab {
         "leak",
         "bad-config",
     ])],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[
@@ -149,6 +148,8 @@ pub static LAB: Lab = Lab {
         ("done=kill", "{0} is terminated"),
         ("done=race", "a race condition appears in {0}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

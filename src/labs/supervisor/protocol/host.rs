@@ -1,7 +1,7 @@
 //! A machine and the process that it runs.
 
 use faultline_kit::{NodeRole, Serial, fire};
-use faultline_sim::{Cx, NodeId, Time, exactly, tr};
+use faultline_sim::{Cx, NodeId, Time, exactly, phrase};
 
 use super::message::{Command, Fault, Incarnation, Msg, Timer};
 use super::node::{Durable, Node, SUPERVISOR};
@@ -197,7 +197,7 @@ impl Host {
 
         if self.has_bad_config {
             cx.activate_fault("bad-config");
-            cx.detect_fault(None, tr!("{node} reports that it cannot start", node = cx.me()));
+            cx.detect_fault(None, phrase!("{node} reports that it cannot start", node = cx.me()));
             self.process = None;
             cx.cancel_timer(Timer::Up);
             fire!(cx, CannotStart, incarnation);

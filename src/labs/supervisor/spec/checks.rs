@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_sim::{Broken, NodeId, Time, World, tr, trn};
+use faultline_sim::{Broken, NodeId, Time, World, phrase};
 
 use super::{MAX_DISPLAYED_RESTART_ATTEMPTS, SupervisorSpec, supervisor};
 use crate::protocol::message::{Incarnation, Msg};
@@ -38,8 +38,8 @@ impl SupervisorSpec {
 
             self.attempts_since_reset.push(now);
             if recent >= config.restarts_max {
-                let why = trn!(
-                    recent + 1,
+                let why = phrase!(
+                    [recent + 1]
                     "the supervisor made {count} attempts within {window}",
                     "the supervisor made {count} attempts within {window}",
                     count = recent + 1,
@@ -51,7 +51,7 @@ impl SupervisorSpec {
 
             let needed = backoff_delay(config.backoff, config.backoff_max, recent);
             if let Some(waited) = last.map(|last| now.since(last)).filter(|it| *it < needed) {
-                let why = tr!(
+                let why = phrase!(
                     "the next attempt came {waited} after the last one, and the backoff is {needed}"
                 );
                 broken = Err(Broken { invariant: "waits-before-restart", why });
@@ -88,12 +88,12 @@ impl SupervisorSpec {
 
         let starts = world.last_sent().any(|(_, msg)| matches!(msg, Msg::Start { .. }));
         if starts && self.has_given_up {
-            let why = tr!("the supervisor started a process after giving up").into();
+            let why = phrase!("the supervisor started a process after giving up");
             return Err(Broken { invariant: "stays-given-up", why });
         }
         if self.operator_pages > self.escalations {
-            let why = trn!(
-                self.operator_pages,
+            let why = phrase!(
+                [self.operator_pages]
                 "the operator was paged {pages} times, and the supervisor gave up {escalations} times",
                 "the operator was paged {pages} times, and the supervisor gave up {escalations} times",
                 pages = self.operator_pages,
@@ -116,7 +116,7 @@ impl SupervisorSpec {
                 .iter()
                 .any(|it| it.node == node && it.last_ready_incarnation >= incarnation);
             (up && !ready).then(|| {
-                tr!("{node} is marked as up in incarnation {incarnation}, but was never ready")
+                phrase!("{node} is marked as up in incarnation {incarnation}, but was never ready")
             })
         };
 
@@ -172,9 +172,9 @@ impl SupervisorSpec {
         let Some(index) = wrong else { return Ok(()) };
         let node = children[index].node;
         let why = if started(index) {
-            tr!("{node} was started with the others")
+            phrase!("{node} was started with the others")
         } else {
-            tr!("{node} was not started with the others")
+            phrase!("{node} was not started with the others")
         };
         Err(Broken { invariant: "strategy-kept", why })
     }

@@ -3,21 +3,21 @@
 mod checks;
 pub mod obstacle;
 pub mod outage;
+mod readings;
 
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_kit::{Definition, Serial, goals};
+use faultline_kit::{Definition, Serial};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Outcome, Panel, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome, Panel,
+    Phrase, Request, RequestLog, Span, Spec, Time, World, phrase,
 };
 
-use crate::protocol::config::SessionTopology;
 use crate::protocol::host::BASE_MEMORY_PERCENT;
 use crate::protocol::host::{Host, ProcessState};
 use crate::protocol::message::Incarnation;
@@ -28,6 +28,7 @@ use crate::view::headlines::{self, Restart};
 use crate::view::{Facts, actions};
 use obstacle::Obstacles;
 use outage::Outage;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -55,21 +56,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "one-escalation",
         means: "The operator is paged at most once each time the supervisor gives up.",
     },
-];
-
-goals! {
-    AllReady: "Every process is ready.",
-    AllServed: "Every process has recently served a request.",
-    Settled: "Every process is ready, or the supervisor has given up and the operator knows.",
-    GivenUp: "The supervisor has given up.",
-    OperatorCalled: "The operator was paged.",
-    NinetyNine: "At least 99 of 100 requests so far were served.",
-    MoreThanTwenty: "There were more than 20 restart attempts.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "down", means: "The first process that is not ready." },
-    Definition { name: "restarting", means: "The process that is being started." },
 ];
 
 /// Maximum number of ended incarnations shown.
@@ -138,8 +124,6 @@ pub struct EndedIncarnation {
 }
 
 impl Spec<Node> for SupervisorSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("does", FieldType::Words(&["watches", "waits", "starts", "gave up"])),
         ("process", FieldType::Words(&["stopped", "starting", "ready", "hangs"])),
@@ -279,37 +263,6 @@ impl Spec<Node> for SupervisorSpec {
         config.heartbeat_timeout() + config.backoff_max + config.readiness_timeout()
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let given_up = supervisor(world).map(|it| it.activity);
-        Some(match Goal::named(goal)? {
-            Goal::AllReady => self.all_ready(world),
-            Goal::AllServed => self.workers.iter().all(|it| self.served_recently(it, world)),
-            Goal::Settled => {
-                let knows =
-                    matches!(given_up, Some(SupervisorActivity::GivenUp { acknowledged: true }));
-                knows || self.all_ready(world)
-            }
-            Goal::GivenUp => matches!(given_up, Some(SupervisorActivity::GivenUp { .. })),
-            Goal::OperatorCalled => self.operator_pages > 0,
-            Goal::NinetyNine => {
-                self.served_requests * 100 >= (self.served_requests + self.failed_requests) * 99
-            }
-            Goal::MoreThanTwenty => self.total_attempts > 20,
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let mut nodes = self.workers.iter().map(|worker| worker.node);
-        match selector {
-            "down" => nodes.find(|node| active_host(world, *node).is_none_or(is_not_ready)),
-            "restarting" => nodes.find(|node| {
-                let process = active_host(world, *node).and_then(|host| host.process);
-                process.is_some_and(|process| process.state == ProcessState::Starting)
-            }),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(state) = world.node(node) else { return Vec::new() };
         let of = |node: NodeId, up: bool, incarnation: Incarnation| {
@@ -344,17 +297,6 @@ impl Spec<Node> for SupervisorSpec {
         }
     }
 
-    fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let all = self.served_requests + self.failed_requests;
-        let served = (self.served_requests * 1_000).checked_div(all).unwrap_or(1_000);
-        vec![
-            Metric { name: msg!("attempts"), unit: "", value: self.total_attempts },
-            Metric { name: msg!("escalations"), unit: "", value: self.escalations },
-            Metric { name: msg!("operator paged"), unit: "", value: self.operator_pages },
-            Metric { name: msg!("served of 1000 requests"), unit: "", value: served },
-        ]
-    }
-
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage { acts: actions::suggested(world) }
     }
@@ -365,22 +307,6 @@ impl Spec<Node> for SupervisorSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, self.restart, self)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        match name {
-            "gave-up" => Some(self.has_given_up.into()),
-            "was-isolated" => Some(self.obstacles.was_isolated.into()),
-            "obstacle" => Some(self.obstacles.decisive?.1.keyword().into()),
-            "supervisor-backlog" => Some(headlines::is_behind(world).into()),
-            "obstructed" => Some(self.obstacles.decisive?.0.into()),
-            "refused" => Some(self.obstacles.refused?.into()),
-            "restarted" => Some(self.obstacles.restarted()),
-            "attempts" => Some(self.total_attempts.into()),
-            "restart-after-timeout" => Some(self.is_restart_after_timeout.into()),
-            "has-sessions" => Some((!matches!(world.config().ties, SessionTopology::None)).into()),
-            _ => None,
-        }
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_sim::{Fact, NodeId, World};
+use faultline_sim::{NodeId, World};
 
 use super::outage::Status;
 use crate::protocol::node::{Node, SUPERVISOR};
@@ -102,8 +102,8 @@ impl Obstacles {
     }
 
     /// Returns the processes for which the latest restarts were made, each once.
-    pub fn restarted(&self) -> Fact {
-        Fact::Nodes(self.restarted.iter().copied().collect::<BTreeSet<_>>().into_iter().collect())
+    pub fn restarted(&self) -> Vec<NodeId> {
+        self.restarted.iter().copied().collect::<BTreeSet<_>>().into_iter().collect()
     }
 
     /// Returns the obstacle of most restarts, or else that of the last one.
