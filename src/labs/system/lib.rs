@@ -28,7 +28,7 @@
 //! |---|---|
 //! | `language` | parses and checks the text |
 //! | `engine` | the nodes |
-//! | `spec`, `goals`, `metrics` | invariants, goals and measurements |
+//! | `spec`, `goals`, `readings`, `metrics` | invariants, goals and measurements |
 //! | `stage` | the picture and its layout |
 //! | `headlines` | the headline, and the call on which requests fail |
 //! | `survey` | describes the design to on-call shifts |
@@ -55,10 +55,11 @@ mod spec;
 mod tests;
 mod view;
 
+use std::any::Any;
 use std::rc::Rc;
 
 use faultline_kit::design::{DesignError, Designer};
-use faultline_kit::{Definition, Lab, Running, Setup, path};
+use faultline_kit::{Definition, Lab, Run, Running, Setup, path};
 use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 
 use protocol::language::{Design, Part};
@@ -66,7 +67,7 @@ use protocol::variants;
 use protocol::variants::Flaw;
 use protocol::{Config, Node};
 use spec::SystemSpec;
-use spec::{audit, search};
+use spec::{audit, search, survey};
 use view::forms;
 
 /// The lab in which learners design a system.
@@ -80,9 +81,8 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "goal-met",
-    selectors: spec::SELECTORS,
     commands: &[
         Definition {
             name: "mend",
@@ -125,6 +125,8 @@ pub static LAB: Lab = Lab {
     lessons: content::LESSONS,
     challenges: content::CHALLENGES,
     earlier: content::EARLIER,
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     program: Some(|_| include_str!("content/shop.txt").into()),
     designer: Some(&DESIGNER),
@@ -140,12 +142,19 @@ static DESIGNER: Designer = Designer {
     },
     search: |setup| Ok(Box::new(search::Search::new(setup).map_err(DesignError::InvalidDesign)?)),
     audit: audit::start_audit,
+    map: |run| survey::system_map(world_of(run)),
+    edge_labels: |run, from, to| view::call_labels(world_of(run), from, to),
+    report_spans: |run, report| spec::report_spans(world_of(run), report),
 };
 
 /// The latency of every link.
 const LINK_LATENCY: Span = Span::from_ms(2);
 
 type SystemRun = Running<Node, SystemSpec>;
+
+fn world_of(run: &dyn Run) -> &World<Node> {
+    (run as &dyn Any).downcast_ref::<SystemRun>().expect("the run belongs to this lab").world()
+}
 
 fn parse_design(setup: &Setup) -> Result<Design, String> {
     Design::parse(&setup.program().unwrap_or_default()).map_err(|error| error.to_string())

@@ -1,7 +1,7 @@
 //! A balancer's health checks. Its [`Rotation`] picks the replicas.
 
 use faultline_kit::fire;
-use faultline_sim::{NodeId, Span, Time, exactly, tr};
+use faultline_sim::{NodeId, Span, Time, exactly, phrase};
 
 use super::language::settings::{SettingValues, Value};
 use super::message::{Attempt, Msg, Purpose, Timer};
@@ -142,7 +142,10 @@ impl Balancer {
         } else {
             fire!(cx, Eject, node, checks);
             cx.doubt(node);
-            cx.report_detection(tr!("{balancer} takes {node} out of rotation", balancer = cx.me()));
+            cx.report_detection(phrase!(
+                "{balancer} takes {node} out of rotation",
+                balancer = cx.me()
+            ));
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use faultline_kit::fire;
 use faultline_sim::tracing::{SpanKind, SpanOutcome};
-use faultline_sim::{Span, StepIndex, Time, tr};
+use faultline_sim::{Span, StepIndex, Time, phrase};
 
 use super::caller::FinishedCall;
 use super::language::settings::SettingValues;
@@ -126,7 +126,7 @@ impl Cache {
             if (1..keys / 2).contains(&fresh) {
                 let by = cx.me();
                 let suspect_id = base.caller.routes[0].callee;
-                cx.detect_fault(Some(flush), tr!("{by} times out waiting for {suspect_id}"));
+                cx.detect_fault(Some(flush), phrase!("{by} times out waiting for {suspect_id}"));
             }
         }
 

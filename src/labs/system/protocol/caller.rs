@@ -11,7 +11,7 @@ use faultline_kit::budget::BudgetEvent;
 use faultline_kit::fire;
 use faultline_kit::path::load::DeadlineQueue;
 use faultline_sim::tracing::{SpanId, SpanKind, SpanOutcome};
-use faultline_sim::{RequestTrace, Span, Time, tr};
+use faultline_sim::{RequestTrace, Span, Time, phrase};
 
 use super::language::{Clauses, DesignPartKind};
 use super::message::{Attempt, Msg, Outcome, Purpose};
@@ -570,7 +570,7 @@ impl Caller {
                         for target in &self.routes[call.route_index].rotation.targets {
                             cx.doubt(target.node);
                         }
-                        cx.report_detection(tr!(
+                        cx.report_detection(phrase!(
                             "{caller} opens its breaker for {callee}",
                             caller = cx.me()
                         ));

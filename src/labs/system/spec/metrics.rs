@@ -1,8 +1,8 @@
-//! A run's measurements, as tables, charts and metrics.
+//! A run's measurements, as tables and charts.
 
 use faultline_kit::design::{GoalStatus, PART_METRICS_TITLE};
 use faultline_sim::panel::{Line, Scale};
-use faultline_sim::{Metric, NodeId, Panel, Span, Time, Value, World, msg};
+use faultline_sim::{NodeId, Panel, Span, Time, Value, World};
 
 use super::goals::{GoalTracker, Tally};
 use crate::protocol::{Node, RequestCounts, Role};
@@ -14,26 +14,6 @@ const CHART_SECONDS: u64 = 120;
 /// Returns a node's request counts for the last complete second, as measured by the node's own clock.
 pub fn last_second_counts(world: &World<Node>, id: NodeId, node: &Node) -> RequestCounts {
     node.base.meter.last_second(world.clock(id).unwrap_or_default())
-}
-
-/// Returns the metrics of the whole run, measured for the first goal.
-pub fn metrics(spec: &SystemSpec) -> Vec<Metric> {
-    let tally = spec.trackers[0].total_tally();
-    let [median, _, tail] = spec.latencies.metrics();
-    vec![
-        Metric {
-            name: msg!("served in time"),
-            unit: msg!("requests"),
-            value: tally.served_in_time,
-        },
-        Metric {
-            name: msg!("late or failed"),
-            unit: msg!("requests"),
-            value: tally.total - tally.served_in_time,
-        },
-        median,
-        tail,
-    ]
 }
 
 /// Returns the panels: the goals, a table of per-node metrics, and the charts.

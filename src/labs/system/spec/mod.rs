@@ -5,6 +5,7 @@
 pub mod audit;
 pub mod goals;
 pub mod metrics;
+mod readings;
 pub mod search;
 pub mod survey;
 
@@ -16,9 +17,8 @@ use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::tracing::SpanEvent;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Outcome as Verdict, Panel, Phrase, Request, RequestLog, Service, Span, Spec, Time, World, msg,
-    phrase, tr, trn,
+    Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome as Verdict, Panel,
+    Phrase, Request, RequestLog, Service, Span, Spec, Time, World, msg, phrase,
 };
 
 use crate::protocol::language::{Design, DesignPartKind};
@@ -26,6 +26,7 @@ use crate::protocol::rules::Rule;
 use crate::protocol::{Msg, Node, Outcome, RequestEvent, Role};
 use crate::view::{self, headlines};
 use goals::{GOAL_WINDOW, GoalTracker};
+pub use readings::READINGS;
 
 /// The invariants of the simulator.
 pub static INVARIANTS: &[Definition] = &[
@@ -43,18 +44,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "Every stored job is waiting, delivered, done or dead.",
     },
 ];
-
-/// The conditions that scripts can use.
-pub static GOALS: &[Definition] = &[Definition {
-    name: "goal-met",
-    means: "The requests in the last five seconds meet every goal of the design.",
-}];
-
-/// The roles that scripts can use in place of a node.
-pub static SELECTORS: &[Definition] = &[Definition {
-    name: "ejected",
-    means: "A replica that a balancer has taken out of rotation.",
-}];
 
 /// How long a fallback, a redelivery or a dropped job counts as a current error, and how long a job may wait.
 const RECENT_WINDOW: Span = Span::from_secs(2);
@@ -135,11 +124,6 @@ impl NodeObservation {
     }
 }
 
-/// Describes the lasting damage of `count` dropped jobs.
-fn describe_dropped_jobs(count: u64) -> String {
-    trn!(count, "1 job was dropped", "{count} jobs were dropped")
-}
-
 /// Observer of a run, which checks the invariants and tracks the design's goals.
 #[derive(Clone)]
 pub struct SystemSpec {
@@ -167,6 +151,24 @@ pub fn active_node(world: &World<Node>) -> Option<(NodeId, &Node)> {
         return None;
     }
     Some((id, world.node(id)?))
+}
+
+/// Reports the span events of the last step, each with its node.
+pub fn report_spans(world: &World<Node>, report: &mut dyn FnMut(NodeId, SpanEvent)) {
+    let happening = world.last().happening;
+    if happening == StepKind::Disturbed {
+        let down = world.roster().ids().iter().filter(|id| world.node(**id).is_none());
+        down.for_each(|id| report(*id, SpanEvent::Reset(*id)));
+    }
+
+    let Some((id, node)) = active_node(world) else { return };
+    if happening == StepKind::Start {
+        report(id, SpanEvent::Reset(id));
+        if matches!(&node.role, Role::Queue(queue) if queue.store.is_blank()) {
+            report(id, SpanEvent::JobsLost);
+        }
+    }
+    node.base.caller.tracer.spans.iter().for_each(|event| report(id, *event));
 }
 
 impl SystemSpec {
@@ -232,7 +234,7 @@ impl SystemSpec {
         node: &Node,
         answers: u64,
     ) -> Result<(), Broken> {
-        let broken = |invariant, why: String| Err(Broken { invariant, why });
+        let broken = |invariant, why| Err(Broken { invariant, why });
         let has_fired = |rule| world.fired().any(|fired| fired == rule);
         let received = node.base.received_count;
         let unanswered = node.unanswered_requests() as u64;
@@ -240,14 +242,14 @@ impl SystemSpec {
         match &node.role {
             _ if answers + unanswered > received => broken(
                 "answered-once",
-                trn!(
-                    received,
+                phrase!(
+                    [received]
                     "{id} got {received} requests, still holds {unanswered} and has sent {answers} answers",
                     "{id} got {received} requests, still holds {unanswered} and has sent {answers} answers"
                 ),
             ),
             _ if !node.base.caller.is_within_bounds() => {
-                broken("within-bounds", tr!("a policy of {id} has exceeded its limit"))
+                broken("within-bounds", phrase!("a policy of {id} has exceeded its limit"))
             }
             // An operator or a fault may lower a limit below the current usage. So a limit is only checked in a step
             // that takes a thread, a queue slot or a job slot.
@@ -257,8 +259,8 @@ impl SystemSpec {
             {
                 broken(
                     "within-bounds",
-                    trn!(
-                        server.busy_threads(),
+                    phrase!(
+                        [server.busy_threads()]
                         "{id} works on {busy} requests with {threads} threads",
                         "{id} works on {busy} requests with {threads} threads",
                         busy = server.busy_threads(),
@@ -271,8 +273,8 @@ impl SystemSpec {
             {
                 broken(
                     "within-bounds",
-                    trn!(
-                        server.waiting.len(),
+                    phrase!(
+                        [server.waiting.len()]
                         "{count} requests wait at {id} in a queue of {limit}",
                         "{count} requests wait at {id} in a queue of {limit}",
                         count = server.waiting.len(),
@@ -283,8 +285,8 @@ impl SystemSpec {
             Role::Queue(queue) if queue.backlog() > queue.max_jobs && has_fired(Rule::StoreJob) => {
                 broken(
                     "within-bounds",
-                    trn!(
-                        queue.backlog(),
+                    phrase!(
+                        [queue.backlog()]
                         "{id} holds {count} jobs with a limit of {limit}",
                         "{id} holds {count} jobs with a limit of {limit}",
                         count = queue.backlog(),
@@ -302,8 +304,8 @@ impl SystemSpec {
                 let backlog = queue.backlog();
                 broken(
                     "jobs-accounted-for",
-                    trn!(
-                        store.stored_count,
+                    phrase!(
+                        [store.stored_count]
                         "{id} stored {count} jobs: {backlog} are left, {done} done and {dead} dead",
                         "{id} stored {count} jobs: {backlog} are left, {done} done and {dead} dead",
                         count = store.stored_count,
@@ -314,7 +316,7 @@ impl SystemSpec {
             }
             Role::Cache(cache) if cache.last_hit_age > cache.ttl && has_fired(Rule::Hit) => broken(
                 "fresh-hits",
-                tr!(
+                phrase!(
                     "{id} served an entry that is {age} old, with a TTL of {ttl}",
                     age = cache.last_hit_age,
                     ttl = cache.ttl
@@ -326,8 +328,6 @@ impl SystemSpec {
 }
 
 impl Spec<Node> for SystemSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[(
         "health",
         FieldType::Words(&[
@@ -426,7 +426,8 @@ impl Spec<Node> for SystemSpec {
         log.report(self.service(world));
         log.set_backlog(self.nodes.iter().map(|node| node.backlog as u64).sum());
         if self.dropped_at == Some(world.now()) {
-            log.report_damage(&describe_dropped_jobs(self.dropped_jobs));
+            let count = self.dropped_jobs;
+            log.report_damage(phrase!([count] "1 job was dropped", "{count} jobs were dropped"));
         }
 
         let Some((id, node)) = active_node(world).filter(|(_, node)| !node.base.events.is_empty())
@@ -486,25 +487,8 @@ impl Spec<Node> for SystemSpec {
         GOAL_WINDOW + self.trackers[0].goal.time_limit
     }
 
-    fn holds(&self, goal: &str, _: &World<Node>) -> Option<bool> {
-        (goal == "goal-met").then(|| self.all_goals_met())
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        if selector != "ejected" {
-            return NodeId::named(selector)
-                .filter(|node| !world.roster().members(*node).is_empty());
-        }
-        let mut routes = world.living().flat_map(|(_, node)| &node.base.caller.routes);
-        routes.find_map(|route| route.rotation.ejected().next())
-    }
-
     fn beliefs(&self, _: &World<Node>, _: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        metrics::metrics(self)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -519,37 +503,7 @@ impl Spec<Node> for SystemSpec {
         Some(view::drawing(world, self))
     }
 
-    fn edge_labels(&self, world: &World<Node>, from: NodeId, to: NodeId) -> Vec<String> {
-        view::call_labels(world, from, to)
-    }
-
-    fn report_spans(&self, world: &World<Node>, report: &mut dyn FnMut(SpanEvent)) {
-        let last = world.last();
-        if matches!(last.happening, StepKind::Disturbed) {
-            let down = world.roster().ids().iter().filter(|id| world.node(**id).is_none());
-            down.for_each(|id| report(SpanEvent::Reset(*id)));
-        }
-
-        if let Some((id, node)) = active_node(world) {
-            if matches!(last.happening, StepKind::Start) {
-                report(SpanEvent::Reset(id));
-                if matches!(&node.role, Role::Queue(queue) if queue.store.is_blank()) {
-                    report(SpanEvent::JobsLost);
-                }
-            }
-            node.base.caller.tracer.spans.iter().copied().for_each(report);
-        }
-    }
-
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, self, requests).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, arguments, world, self)
-    }
-
-    fn system_map(&self, world: &World<Node>) -> Option<faultline_sim::system::SystemMap> {
-        Some(survey::system_map(world))
     }
 }

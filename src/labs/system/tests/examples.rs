@@ -75,7 +75,13 @@ fn assert_matches_model(example: Example, end: u64, expected: [ExpectedRanges; 2
             line.trigger == faultline_play::script::Trigger::At(run.now())
         };
         if cured.lines.iter().filter(is_now).any(|line| matches!(line.act, Action::Expect(_))) {
-            assert_eq!(run.holds("goal-met"), Some(true), "{} at {}", example.name, run.now());
+            assert_eq!(
+                run.as_dyn().holds("goal-met"),
+                Some(true),
+                "{} at {}",
+                example.name,
+                run.now()
+            );
         }
     });
 }

@@ -126,7 +126,8 @@ fn the_result_reports_dropped_jobs_without_changing_the_verdict() {
     assert_eq!((report.verdict, report.is_broken), ("withstands", false));
     let script = parse_script(&report.script.unwrap());
     let damage = watch_script(&script, Limits::default(), &mut |_, _| {}).unwrap().scene().damage;
-    let count = damage.as_deref().and_then(|it| it.split(' ').next()).unwrap();
+    let damage = damage.unwrap().to_string();
+    let count = damage.split(' ').next().unwrap();
     assert!(report.description.contains(&format!(" {count} ")), "{}", report.description);
     assert!(report.description.starts_with("There is lasting damage"), "{}", report.description);
 }
@@ -146,5 +147,5 @@ fn a_fault_that_harms_requests_within_the_goal_is_not_said_to_go_unnoticed() {
         | people -> web: timeout 500ms\n| goal 60% within 500ms\n2s crash web1\n10s stop";
     let run = watch_script(&parse_script(text), Limits::default(), &mut |_, _| {}).unwrap().run;
     let masked = run.faults()[0].reached(faultline_sim::faults::FaultStage::Masked).cloned();
-    assert_eq!(masked.unwrap().note, "the goal was still met");
+    assert_eq!(masked.unwrap().note.to_string(), "the goal was still met");
 }

@@ -59,7 +59,7 @@ fn changing_the_policies_of_a_call_keeps_its_other_clauses() {
         15,
         |_, _| {},
     );
-    assert_eq!(run.holds("goal-met"), Some(true));
+    assert_eq!(run.as_dyn().holds("goal-met"), Some(true));
     assert_eq!(node_named(&run, "web").base.caller.routes[0].clauses.share.0, 100_000);
 }
 

@@ -1,7 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 mod cache;
-mod facts;
 mod path;
 
 use faultline_sim::{Claim, Condition, NodeId, Protocol, RequestLog, Span, World, claim};
@@ -12,8 +11,6 @@ use crate::spec::goals::{GOAL_WINDOW, GoalTracker};
 use crate::spec::{Symptom, SystemSpec};
 use cache::{bulkhead_effect, fill_percent};
 use path::{Hop, failing_path, is_cut_either_way, running};
-
-pub use facts::fact;
 
 /// A failure has outlasted its fault if requests that were sent this long after the fault's end still fail.
 const RECOVERY_GRACE_PERIOD: Span = Span::from_secs(3);
