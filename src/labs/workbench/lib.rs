@@ -53,7 +53,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "working",
     promises: &[
         Promise::new("Elect two leaders at once", "not two-lead")
@@ -71,7 +71,6 @@ pub static LAB: Lab = Lab {
             .outlasting_faults_by(Span::from_ms(500)),
         Promise::new("Violate an invariant of your program", "own-invariant"),
     ],
-    selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     faults: node::Fault::DEFINITIONS,
     targets: &[
@@ -83,6 +82,8 @@ pub static LAB: Lab = Lab {
     lessons: content::LESSONS,
     challenges: content::CHALLENGES,
     earlier: content::EARLIER,
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     program: Some(variants::program_source),
     ring_only: true,

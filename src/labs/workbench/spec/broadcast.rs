@@ -8,7 +8,7 @@ use faultline_sim::{Broken, NodeId, Phrase, SharedVec, Span, Time, World, phrase
 use monty_types::MontyObject;
 
 use super::workload::RequestProgress;
-use super::{format_time, live_computers};
+use super::{live_computers, whole_ms};
 use crate::protocol::client::{Client, Operation};
 use crate::protocol::message::format_truncated;
 use crate::protocol::node::Node;
@@ -56,9 +56,9 @@ impl BroadcastChecker {
                             if read.insert(*value as u64) {
                                 continue;
                             }
-                            tr!("{node} returns {value} twice", value = shown())
+                            phrase!("{node} returns {value} twice", value = shown())
                         }
-                        _ => tr!(
+                        _ => phrase!(
                             "{node} returns {value}, which no client has broadcast",
                             value = shown()
                         ),
@@ -114,7 +114,7 @@ impl BroadcastChecker {
 
         let lacking: Vec<NodeId> = nodes().filter(|it| lacks(it, *value)).collect();
         let nodes = format_list(&lacking);
-        let time = format_time(*time);
+        let time = whole_ms(*time);
         Some(trn!(
             lacking.len(),
             "{nodes} lacks the number {value}, which {origin} acknowledged at {time}",

@@ -14,13 +14,13 @@ use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Phrase, Protocol, Request,
-    RequestLog, SharedVec, Span, StepIndex, Time, World, msg, phrase, tr, trn,
+    Audience, Broken, Condition, Input, NodeId, Outcome, Phrase, Protocol, Request, RequestLog,
+    SharedVec, Span, StepIndex, Time, World, phrase, tr,
 };
 
 use super::attempts::Attempts;
 use super::retries::RetryPauses;
-use super::{ClassChecker, format_time, last_step_computer, live_computers};
+use super::{ClassChecker, last_step_computer, live_computers, whole_ms};
 
 /// A number of calls and a time window. The payment service counts as quiet (goal `spared`) if it has received at most
 /// that many calls within the window.
@@ -33,25 +33,25 @@ const BREAKER: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 pub struct ServiceCallChecker {
     /// Start of the service's current outage, if any.
     outage_start: Option<Time>,
-    had_quiet_period: bool,
+    pub had_quiet_period: bool,
     /// The total number of calls that have reached the payment service.
-    call_count: u64,
+    pub call_count: u64,
     recent_calls: VecDeque<Time>,
-    served_orders: u64,
-    failed_orders: u64,
+    pub served_orders: u64,
+    pub failed_orders: u64,
     double_charge_count: u64,
     /// The invalid orders that the service has refused.
     refused_orders: SharedVec<u64>,
     /// The first invalid order that has reached the service twice, and the node that sent it.
-    repeated_invalid_order: Option<(u64, NodeId)>,
+    pub repeated_invalid_order: Option<(u64, NodeId)>,
     /// The first user who has given up waiting, and the node that took the order.
-    unanswered_user: Option<(NodeId, NodeId)>,
+    pub unanswered_user: Option<(NodeId, NodeId)>,
     retry_pauses: RetryPauses,
-    attempts: Attempts,
+    pub attempts: Attempts,
     /// The number of calls that have timed out or found the service failing since the breaker last closed.
     failures_since_closing: u64,
     /// The number of failed calls after which the breaker has first opened, if they were too few.
-    needless_opening: Option<u64>,
+    pub needless_opening: Option<u64>,
     /// Whether the service has issued a receipt since the breaker last changed its state.
     has_issued_receipt: bool,
     /// The state that the circuit breaker last reported.
@@ -91,7 +91,7 @@ impl ServiceCallChecker {
             && payments.charges.iter().rev().skip(1).any(|charge| charge.order == order)
         {
             self.double_charge_count += 1;
-            let why = tr!(
+            let why = phrase!(
                 "{PAYMENT_SERVICE} has charged order {order} twice: the two requests of {caller} had no key in common"
             );
             return Err(Broken { invariant: "charged-once", why });
@@ -122,7 +122,7 @@ impl ServiceCallChecker {
 
         let has_restarted = world.fired().any(|rule| rule == Rule::Begin);
         if (before, state) == (BreakerState::Open, BreakerState::Closed) && !has_restarted {
-            let why = tr!("the breaker of {me} went from open to closed without a trial call");
+            let why = phrase!("the breaker of {me} went from open to closed without a trial call");
             return Err(Broken { invariant: "closes-after-probe", why });
         }
         if (before, state) == (BreakerState::HalfOpen, BreakerState::Closed)
@@ -131,14 +131,16 @@ impl ServiceCallChecker {
             && !had_success
         {
             let why = match (call_has_ended, computer.has_failed_call) {
-                (true, true) => tr!("the breaker of {me} closed, although its trial call failed"),
+                (true, true) => {
+                    phrase!("the breaker of {me} closed, although its trial call failed")
+                }
                 (true, false) => {
-                    tr!(
+                    phrase!(
                         "the breaker of {me} closed, although its trial call got no receipt: an invalid order does not show that the service works"
                     )
                 }
                 (false, _) => {
-                    tr!("the breaker of {me} closed, although no trial call has succeeded")
+                    phrase!("the breaker of {me} closed, although no trial call has succeeded")
                 }
             };
 
@@ -147,8 +149,8 @@ impl ServiceCallChecker {
 
         let probes = computer.open_calls_since(self.breaker_changed_at);
         if state == BreakerState::HalfOpen && probes > 1 {
-            let why = trn!(
-                probes,
+            let why = phrase!(
+                [probes]
                 "the half-open breaker of {me} has {probes} calls in flight",
                 "the half-open breaker of {me} has {probes} calls in flight"
             );
@@ -157,20 +159,20 @@ impl ServiceCallChecker {
         Ok(())
     }
 
-    fn describe_backoff_flaw(&self, world: &World<Node>) -> Option<String> {
+    pub fn describe_backoff_flaw(&self, world: &World<Node>) -> Option<String> {
         let checks_silence = world.config().legacy == EarlierRules::Off;
         let after_timeouts = || self.attempts.describe_backoff_flaw().filter(|_| checks_silence);
         self.retry_pauses.describe_flaw().or_else(after_timeouts)
     }
 
-    fn is_service_quiet(&self, now: Time) -> bool {
+    pub fn is_service_quiet(&self, now: Time) -> bool {
         self.recent_calls
             .get(QUIET_SERVICE_CALL_LIMIT.0)
             .is_none_or(|at| now.since(*at) > QUIET_SERVICE_CALL_LIMIT.1)
     }
 
     /// Returns the breaker's state. The breaker counts as closed while its node is down.
-    fn effective_breaker_state(&self, world: &World<Node>) -> BreakerState {
+    pub fn effective_breaker_state(&self, world: &World<Node>) -> BreakerState {
         if live_computers(world).next().is_some() {
             self.breaker_state
         } else {
@@ -227,7 +229,7 @@ impl ClassChecker for ServiceCallChecker {
 
     fn record(&self, world: &World<Node>, log: &mut RequestLog) {
         log.set_damage(self.double_charge_count, || {
-            tr!("orders charged twice: {count}", count = self.double_charge_count)
+            phrase!("orders charged twice: {count}", count = self.double_charge_count)
         });
 
         let Some(node) = world.last().node.filter(|node| node.is_client()) else { return };
@@ -252,23 +254,8 @@ impl ClassChecker for ServiceCallChecker {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
-        match goal {
-            "served" => {
-                self.served_orders > 0
-                    && users(world).all(|(_, user)| user.was_served == Some(true))
-            }
-            "open" => self.effective_breaker_state(world) == BreakerState::Open,
-            "spared" => self.is_service_quiet(world.now()),
-            "rested" => self.had_quiet_period,
-            "invalid-once" => self.repeated_invalid_order.is_none(),
-            "answered" => self.unanswered_user.is_none(),
-            "backs-off" => self.describe_backoff_flaw(world).is_none(),
-            "restrained" => self.attempts.describe_excess().is_none(),
-            "closed" => self.effective_breaker_state(world) == BreakerState::Closed,
-            "tolerant" => self.needless_opening.is_none(),
-            _ => false,
-        }
+    fn is_working(&self, world: &World<Node>) -> bool {
+        self.served_orders > 0 && users(world).all(|(_, user)| user.was_served == Some(true))
     }
 
     fn has_served(&self, _: &World<Node>) -> bool {
@@ -296,7 +283,7 @@ impl ClassChecker for ServiceCallChecker {
             )),
             "rested" => with_state(tr!(
                 "{PAYMENT_SERVICE} has been failing since {time}, and has received more than {calls_max} calls in every {window}",
-                time = format_time(self.outage_start?)
+                time = whole_ms(self.outage_start?)
             )),
             "tolerant" => match self.needless_opening? {
                 0 => {
@@ -335,14 +322,6 @@ impl ClassChecker for ServiceCallChecker {
         let message = goals.iter().find_map(|goal| self.explain(goal, world))?;
         let (node, _) = live_computers(world).next()?;
         Some((node, ProgramError { message, frames: Vec::new() }))
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("orders served"), unit: "", value: self.served_orders },
-            Metric { name: msg!("orders failed"), unit: "", value: self.failed_orders },
-            Metric { name: msg!("calls to the service"), unit: "", value: self.call_count },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -392,14 +371,14 @@ fn check_shown_state(world: &World<Node>) -> Result<(), Broken> {
     let has_order = has_fired(Rule::Receive) && world.config().checks != CheckStrictness::Basic;
     let why = match computer.reported_state.breaker_state() {
         _ if !has_order || !computer.is_running() => return Ok(()),
-        None => tr!(
+        None => phrase!(
             "the breaker of {me} has no \"state\" in show() that is \"closed\", \"open\" or \"half-open\""
         ),
         Some(BreakerState::Open) if has_fired(Rule::Call) => {
-            tr!("the breaker of {me} shows \"open\" but calls the service")
+            phrase!("the breaker of {me} shows \"open\" but calls the service")
         }
         Some(BreakerState::Closed) if has_fired(Rule::Answer) && !has_fired(Rule::Call) => {
-            tr!(
+            phrase!(
                 "the breaker of {me} shows \"closed\" but answers an order without calling the service"
             )
         }

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_sim::{Broken, Condition, NodeId, Phrase, Span, Time, World, phrase, tr, trn};
+use faultline_sim::{Broken, Condition, NodeId, Phrase, Span, Time, World, phrase, tr};
 
-use super::format_time;
+use super::whole_ms;
 use super::workload::RequestProgress;
 use crate::protocol::client::Client;
 use crate::protocol::database::TransactionStatus;
@@ -87,13 +87,13 @@ impl CommitChecker {
         let participants = world.roster().all(COMPUTER_PREFIX).len() - 1;
         let why = match *transaction {
             Transaction { committed_by: Some(one), aborted_by: Some(other), .. } => {
-                tr!("{one} saw transaction {id} commit, and {other} saw it abort")
+                phrase!("{one} saw transaction {id} commit, and {other} saw it abort")
             }
             Transaction { committed_by: Some(one), prepared_count: prepared, .. }
                 if prepared < participants =>
             {
-                trn!(
-                    prepared,
+                phrase!(
+                    [prepared]
                     "{one} saw transaction {id} commit, but only {prepared} of {participants} participants have prepared it",
                     "{one} saw transaction {id} commit, but only {prepared} of {participants} participants have prepared it"
                 )
@@ -121,7 +121,7 @@ impl CommitChecker {
     /// Explains why the goal `settled` is unmet.
     pub fn explain(&self, world: &World<Node>) -> Option<String> {
         let (node, id, since) = self.blocked_participant(world)?;
-        let since = format_time(since);
+        let since = whole_ms(since);
         Some(tr!(
             "{node} prepared transaction {id} at {since}, and has neither committed nor aborted it"
         ))

@@ -10,8 +10,8 @@ use faultline_kit::words::format_list;
 use faultline_sim::program::ProgramError;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Condition, Metric, MsgId, NodeId, Phrase, Service, Time, Value, World, msg,
-    phrase, tr, trn,
+    Belief, Broken, Condition, MsgId, NodeId, Phrase, Service, Time, Value, World, msg, phrase, tr,
+    trn,
 };
 
 use super::{ClassChecker, awake_computers, last_step_computer, live_computers};
@@ -35,7 +35,7 @@ pub struct ElectionChecker {
     /// For each node, the latest message that had been sent when the node entered its term.
     newest_before_term: BTreeMap<NodeId, Option<MsgId>>,
     /// The number of changes of the leader.
-    leader_changes: u64,
+    pub leader_changes: u64,
     last_leader: Option<NodeId>,
 }
 
@@ -62,7 +62,7 @@ impl ElectionChecker {
 
         let mut violations = Vec::new();
         if let Some(first) = earlier.first() {
-            let why = tr!("{first} and {me} have both led in term {term}");
+            let why = phrase!("{first} and {me} have both led in term {term}");
             violations.push(Broken { invariant: "one-leader-a-term", why });
         }
 
@@ -71,7 +71,7 @@ impl ElectionChecker {
             && (earlier.is_empty() || config.legacy == EarlierRules::Off);
         let all = world.roster().all(COMPUTER_PREFIX).len();
         if needs_majority && votes <= all / 2 {
-            let why = tr!("{me} leads in term {term} with at most {votes} of {all} votes");
+            let why = phrase!("{me} leads in term {term} with at most {votes} of {all} votes");
             violations.push(Broken { invariant: "elected-by-majority", why });
         }
 
@@ -124,7 +124,7 @@ impl ClassChecker for ElectionChecker {
 
         match (world.config().class, computer.reported_state.leader) {
             (ProgramClass::Bully, Some(follows)) if follows < me => {
-                let why = tr!("{me} follows {follows}, although its own number is higher");
+                let why = phrase!("{me} follows {follows}, although its own number is higher");
                 vec![Broken { invariant: "never-follows-lower", why }]
             }
             (ProgramClass::Raft, Some(follows)) if follows == me => {
@@ -184,12 +184,8 @@ impl ClassChecker for ElectionChecker {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
-        match goal {
-            "agreed" => all_agree_on_leader(world),
-            "two-lead" => self_declared_leaders(world).count() > 1,
-            _ => false,
-        }
+    fn is_working(&self, world: &World<Node>) -> bool {
+        all_agree_on_leader(world)
     }
 
     fn has_served(&self, _: &World<Node>) -> bool {
@@ -239,21 +235,10 @@ impl ClassChecker for ElectionChecker {
             },
         }]
     }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("leaders so far"), unit: "", value: self.leader_changes },
-            Metric {
-                name: msg!("nodes with a leader"),
-                unit: "",
-                value: count_nodes_with_leader(world).into(),
-            },
-        ]
-    }
 }
 
 /// Returns the nodes that consider themselves the leader.
-fn self_declared_leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+pub fn self_declared_leaders(world: &World<Node>) -> impl Iterator<Item = NodeId> {
     let leads = |(node, it): &(NodeId, &Computer)| {
         it.is_running() && it.reported_state.leader == Some(*node)
     };
@@ -306,7 +291,7 @@ fn acting_leader(world: &World<Node>) -> Option<NodeId> {
 }
 
 /// Returns the number of running nodes that follow a running leader.
-fn count_nodes_with_leader(world: &World<Node>) -> u32 {
+pub fn count_nodes_with_leader(world: &World<Node>) -> u32 {
     count_followers(world, &awake_leaders(world).collect::<Vec<_>>())
 }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use faultline_sim::program::ProgramError;
-use faultline_sim::{Broken, NodeId, Span, Time, World};
+use faultline_sim::{Broken, NodeId, Phrase, Span, Time, World};
 use monty_types::MontyObject;
 
 use super::live_computers;
@@ -127,7 +127,10 @@ impl ProgramInvariants {
         }
 
         match &self.failure {
-            Some(failure) => Err(Broken { invariant: "own-invariant", why: failure.to_string() }),
+            Some(failure) => Err(Broken {
+                invariant: "own-invariant",
+                why: Phrase::verbatim(failure.to_string()),
+            }),
             None => Ok(()),
         }
     }

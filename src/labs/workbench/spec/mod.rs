@@ -9,6 +9,7 @@ mod console;
 mod election;
 mod invariants;
 mod monitor;
+mod readings;
 mod retries;
 mod store;
 mod workload;
@@ -19,13 +20,12 @@ use faultline_sim::program::{ProgramError, ProgramState};
 use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Message,
-    Metric, NodeCaption, NodeId, Outcome, Phrase, RequestLog, Service, Span, Spec, Time, World,
-    msg, phrase, tr,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, Message, NodeCaption,
+    NodeId, Outcome, Phrase, RequestLog, Service, Span, Spec, Time, World, msg, phrase, tr,
 };
 
 use crate::protocol::computer::Computer;
-use crate::protocol::config::{CheckStrictness, EarlierRules, ProgramClass};
+use crate::protocol::config::{CheckStrictness, ProgramClass};
 use crate::protocol::message::Msg;
 use crate::protocol::node::Node;
 use crate::protocol::variants::is_course_program;
@@ -34,6 +34,7 @@ use console::Console;
 use election::ElectionChecker;
 use invariants::ProgramInvariants;
 use monitor::HeartbeatMonitorChecker;
+pub use readings::READINGS;
 use workload::WorkloadChecker;
 
 /// Bytes of program memory per unit of snapshot weight. One unit corresponds to one stored message.
@@ -88,76 +89,6 @@ pub static INVARIANTS: &[Definition] = &[
     },
 ];
 
-pub static GOALS: &[Definition] = &[
-    Definition {
-        name: "agreed",
-        means: "All running nodes follow the same leader, which is up and knows that it leads.",
-    },
-    Definition { name: "two-lead", means: "Two running nodes consider themselves the leader." },
-    Definition { name: "served", means: "The last request of every user or client was served." },
-    Definition { name: "open", means: "The breaker is open." },
-    Definition {
-        name: "spared",
-        means: "The payment service has had at most three calls in the last three seconds.",
-    },
-    Definition {
-        name: "invalid-once",
-        means: "No invalid order has reached the payment service twice.",
-    },
-    Definition {
-        name: "covered",
-        means: "A recovery has begun for every worker that is down, and for none that is up.",
-    },
-    Definition {
-        name: "working",
-        means: "The program does its job: `agreed` in an election, `served` with users, `covered` with a monitor.",
-    },
-    Definition {
-        name: "rested",
-        means: "During its latest outage, the payment service had three seconds with at most three calls.",
-    },
-    Definition {
-        name: "available",
-        means: "No recent request has failed at a node that could serve it, two seconds or more after a fault or repair.",
-    },
-    Definition {
-        name: "delivered",
-        means: "The latest read at each running node had every value that was acknowledged two seconds before.",
-    },
-    Definition {
-        name: "settled",
-        means: "No running participant has had a transaction in doubt for over three seconds.",
-    },
-    Definition {
-        name: "answered",
-        means: "No user has given up waiting for the answer to an order.",
-    },
-    Definition {
-        name: "backs-off",
-        means: "While the payment service fails or is silent, the pauses between retries grow and have jitter.",
-    },
-    Definition {
-        name: "restrained",
-        means: "No order has been sent to the payment service more than 30 times.",
-    },
-    Definition { name: "closed", means: "The breaker is closed." },
-    Definition {
-        name: "tolerant",
-        means: "The breaker has never opened after fewer than two failed calls since it last closed.",
-    },
-];
-
-pub static SELECTORS: &[Definition] = &[
-    Definition {
-        name: "leader",
-        means: "The node that considers itself the leader; if several do, the one with the highest number.",
-    },
-    Definition {
-        name: "saving",
-        means: "With thorough checks, a node that has sent a message and is about to complete the `save` that followed it.",
-    },
-];
-
 /// Returns the names of a class's goals and invariants. The first name is the main goal.
 fn class_goals_and_invariants(class: ProgramClass) -> &'static [&'static str] {
     match class {
@@ -203,8 +134,8 @@ pub trait ClassChecker {
     fn service(&self, _world: &World<Node>) -> Service {
         Service { users: "users", failing: 0, total: 0, failed: false, unmet_need: None }
     }
-    /// Returns whether `goal` holds. A goal that belongs to another class of program never holds.
-    fn holds(&self, goal: &str, world: &World<Node>) -> bool;
+    /// Returns whether the class's main goal holds.
+    fn is_working(&self, world: &World<Node>) -> bool;
     /// Returns whether the program has done its job at least once. Until it has, it is safe only because it is idle.
     fn has_served(&self, world: &World<Node>) -> bool;
     /// Explains to the program's author why `condition` is false. The condition is a goal, or `not` and a goal. The text
@@ -216,8 +147,6 @@ pub trait ClassChecker {
     fn warning(&self, _world: &World<Node>) -> Option<(NodeId, ProgramError)> {
         None
     }
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric>;
-
     fn store(&self) -> Option<&Store<char>> {
         None
     }
@@ -255,21 +184,17 @@ impl ClassChecker for CustomClassChecker {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
-        goal == "working" && live_computers(world).all(|(_, it)| it.is_running())
+    fn is_working(&self, world: &World<Node>) -> bool {
+        live_computers(world).all(|(_, it)| it.is_running())
     }
 
     fn has_served(&self, _: &World<Node>) -> bool {
         true
     }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        vec![Metric { name: msg!("messages"), unit: "", value: world.messages_sent() }]
-    }
 }
 
 #[derive(Clone)]
-pub enum AnyClassChecker {
+enum AnyClassChecker {
     Election(ElectionChecker),
     Calls(ServiceCallChecker),
     Monitor(HeartbeatMonitorChecker),
@@ -280,13 +205,17 @@ pub enum AnyClassChecker {
 /// Observer of a run, which applies the checks of the program's class and the program's own invariants.
 #[derive(Clone)]
 pub struct WorkbenchSpec {
-    pub class_checker: AnyClassChecker,
+    class_checker: AnyClassChecker,
     pub invariants: ProgramInvariants,
     assignment_invariants: ProgramInvariants,
     console: Console,
     /// The invariants that the last step violated for the first time.
     new_violations: Vec<Broken>,
     reported_invariants: Vec<&'static str>,
+    /// The total time without a leader up to the last step.
+    past_leaderless: Span,
+    /// The time of the last step, if there has been no leader since.
+    leaderless_since: Option<Time>,
 }
 
 impl WorkbenchSpec {
@@ -299,11 +228,38 @@ impl WorkbenchSpec {
             AnyClassChecker::Custom(judge) => judge,
         }
     }
+
+    pub fn election(&self) -> Option<&ElectionChecker> {
+        if let AnyClassChecker::Election(it) = &self.class_checker { Some(it) } else { None }
+    }
+
+    fn calls(&self) -> Option<&ServiceCallChecker> {
+        if let AnyClassChecker::Calls(it) = &self.class_checker { Some(it) } else { None }
+    }
+
+    pub fn monitor(&self) -> Option<&HeartbeatMonitorChecker> {
+        if let AnyClassChecker::Monitor(it) = &self.class_checker { Some(it) } else { None }
+    }
+
+    pub fn workload(&self) -> Option<&WorkloadChecker> {
+        if let AnyClassChecker::Workload(it) = &self.class_checker { Some(it) } else { None }
+    }
+
+    /// Returns the total time without a leader up to `now`.
+    fn leaderless(&self, now: Time) -> Span {
+        self.past_leaderless + self.leaderless_since.map_or(Span::ZERO, |since| now.since(since))
+    }
+
+    fn track_leaderless(&mut self, world: &World<Node>) {
+        let has_leader = world.nodes().any(|(_, condition, node)| {
+            condition == Condition::Up && node.computer().is_some_and(Computer::is_shown_as_leader)
+        });
+        self.past_leaderless = self.leaderless(world.now());
+        self.leaderless_since = (!has_leader).then_some(world.now());
+    }
 }
 
 impl Spec<Node> for WorkbenchSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("leader", FieldType::Nodes),
         ("term", FieldType::Number),
@@ -332,15 +288,18 @@ impl Spec<Node> for WorkbenchSpec {
             console: Console::default(),
             new_violations: Vec::new(),
             reported_invariants: Vec::new(),
+            past_leaderless: Span::ZERO,
+            leaderless_since: Some(Time::ZERO),
         }
     }
 
     fn observe(&mut self, world: &World<Node>) -> Result<(), Broken> {
         self.console.observe(world);
+        self.track_leaderless(world);
         let stopped = last_step_computer(world).and_then(|(me, computer)| {
             Some(Broken {
                 invariant: "runs-on",
-                why: tr!("{me} stopped: {error}", error = computer.error()?),
+                why: phrase!("{me} stopped: {error}", error = computer.error()?.to_string()),
             })
         });
         let of_class = match &mut self.class_checker {
@@ -352,7 +311,7 @@ impl Spec<Node> for WorkbenchSpec {
         };
         let assigned = self.assignment_invariants.observe(world).err().map(|broken| {
             // Translators: {error} is in English, and begins like "line 12: ".
-            let why = tr!(
+            let why = phrase!(
                 "an invariant of the starting program fails, in its {error}",
                 error = broken.why
             );
@@ -429,46 +388,8 @@ impl Spec<Node> for WorkbenchSpec {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let is_lenient = world.config().legacy == EarlierRules::On;
-        let goal = match goal {
-            // The checks of an assignment ask for these three. They are not goals that a script can name.
-            "has-served" => {
-                return Some(is_lenient || self.class_checker().has_served(world));
-            }
-            "still-runs" => {
-                let has_stopped = |(_, it): (NodeId, &Computer)| !it.is_running();
-                let all_stopped = live_computers(world).next().is_some()
-                    && live_computers(world).all(has_stopped);
-                return Some(is_lenient || !all_stopped);
-            }
-            "within-limits" => {
-                return Some(live_computers(world).all(|(_, it)| !it.budget.is_exceeded));
-            }
-            "working" => class_goals_and_invariants(world.config().class)[0],
-            goal => goal,
-        };
-
-        GOALS
-            .iter()
-            .any(|known| known.name == goal)
-            .then(|| self.class_checker().holds(goal, world))
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "leader" => election::highest_leader(world),
-            "saving" => live_computers(world).find(|(_, it)| it.is_saving()).map(|(node, _)| node),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         self.class_checker().beliefs(world, node)
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        self.class_checker().metrics(world)
     }
 
     fn caption(&self, world: &World<Node>, node: &SceneNode) -> Option<NodeCaption> {
@@ -494,21 +415,6 @@ impl Spec<Node> for WorkbenchSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         self.headline_claims(world, requests)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        self.headline_fact(name, arguments, world)
-    }
-
-    fn why_unmet(&self, goal: Option<&str>, world: &World<Node>) -> Option<String> {
-        let goal = match goal {
-            None | Some("has-served") => {
-                return describe_idleness(world.config().class).map(String::from);
-            }
-            Some("working") => class_goals_and_invariants(world.config().class)[0],
-            Some(goal) => goal,
-        };
-        self.class_checker().explain(goal, world)
     }
 
     fn program(&self, world: &World<Node>) -> Option<ProgramState> {
@@ -561,9 +467,9 @@ pub fn awake_computers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Co
     live_computers(world).filter(|(id, _)| world.condition(*id) == Some(Condition::Up))
 }
 
-/// Formats a time in whole milliseconds, as the checks of an assignment do.
-fn format_time(time: Time) -> String {
-    Time(time.0 - time.0 % 1_000).to_string()
+/// Rounds a time down to whole milliseconds, as the checks of an assignment show it.
+fn whole_ms(time: Time) -> Time {
+    Time(time.0 - time.0 % 1_000)
 }
 
 /// Returns the node on which the last step ran, if that node has a program and is not down.

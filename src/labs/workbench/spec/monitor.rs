@@ -10,11 +10,10 @@ use faultline_kit::words::format_list;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Broken, Condition, Input, Message, Metric, NodeId, Phrase, Service, Time, World, msg, phrase,
-    tr, trn,
+    Broken, Condition, Input, Message, NodeId, Phrase, Service, Time, World, msg, phrase, tr, trn,
 };
 
-use super::{ClassChecker, format_time};
+use super::{ClassChecker, whole_ms};
 
 const MONITOR: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 
@@ -27,7 +26,7 @@ pub struct HeartbeatMonitorChecker {
     /// The workers that have been down ever since their recovery began, and the time at which it began.
     recovered_at: BTreeMap<NodeId, Time>,
     monitor_started_at: Time,
-    recoveries: u64,
+    pub recoveries: u64,
     /// Whether any worker has ever needed a recovery.
     has_lost_worker: bool,
 }
@@ -44,14 +43,14 @@ impl HeartbeatMonitorChecker {
         self.considered_dead.iter().copied().filter(|worker| is_up(*worker, world))
     }
 
-    fn explain_second_recovery(&self, worker: NodeId) -> String {
+    fn explain_second_recovery(&self, worker: NodeId) -> Phrase {
         match self.recovered_at.get(&worker) {
-            Some(first) if *first < self.monitor_started_at => tr!(
+            Some(first) if *first < self.monitor_started_at => phrase!(
                 "{MONITOR} starts a second recovery for {worker}: its restart at {restart_time} made it forget the first one, at {recovery_time}",
-                restart_time = format_time(self.monitor_started_at),
-                recovery_time = format_time(*first)
+                restart_time = whole_ms(self.monitor_started_at),
+                recovery_time = whole_ms(*first)
             ),
-            _ => tr!(
+            _ => phrase!(
                 "{MONITOR} starts a second recovery for {worker}, although it has not heard from {worker} since the first"
             ),
         }
@@ -125,9 +124,8 @@ impl ClassChecker for HeartbeatMonitorChecker {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
-        goal == "covered"
-            && self.undetected_workers(world).chain(self.falsely_suspected(world)).next().is_none()
+    fn is_working(&self, world: &World<Node>) -> bool {
+        self.undetected_workers(world).chain(self.falsely_suspected(world)).next().is_none()
     }
 
     fn has_served(&self, _: &World<Node>) -> bool {
@@ -142,7 +140,7 @@ impl ClassChecker for HeartbeatMonitorChecker {
             return Some(match self.down_since.get(&worker) {
                 Some(time) => tr!(
                     "{worker} crashed at {time}, but {MONITOR} has not started its recovery",
-                    time = format_time(*time)
+                    time = whole_ms(*time)
                 ),
                 None => tr!("{worker} is paused, but {MONITOR} has not started its recovery"),
             });
@@ -155,10 +153,6 @@ impl ClassChecker for HeartbeatMonitorChecker {
             "{nodes} are up, but {MONITOR} has started their recovery",
             nodes = format_list(&workers)
         ))
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        vec![Metric { name: msg!("recoveries started"), unit: "", value: self.recoveries }]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {

@@ -8,10 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use faultline_sim::linearizability::{Answer, OpId, RegisterOp, Store};
-use faultline_sim::{Broken, NodeId, SharedVec, Time, World, tr};
+use faultline_sim::{Broken, NodeId, Phrase, SharedVec, Time, World, phrase};
 use monty_types::MontyObject;
 
-use super::format_time;
+use super::whole_ms;
 use super::workload::RequestProgress;
 use crate::protocol::client::{Client, Operation};
 use crate::protocol::node::Node;
@@ -103,7 +103,7 @@ impl StoreChecker {
     ///
     /// Every write has a unique value. A read of a value that was written is therefore wrong only if another value is
     /// provably newer, and had taken effect before the read began.
-    fn explain_last_read(&self) -> Option<String> {
+    fn explain_last_read(&self) -> Option<Phrase> {
         let read = *self.log.last()?;
         let value = read.value_read();
         let key = read.key;
@@ -114,12 +114,12 @@ impl StoreChecker {
         let is_its_put = |it: &&HistoryEntry| it.value_put().is_some_and(|put| Some(put) == value);
         match self.log.iter().find(is_its_put) {
             None if value.is_some() => {
-                return Some(tr!(
+                return Some(phrase!(
                     "{node} answered {client}'s get of {key} with {shown}, which no client has put"
                 ));
             }
             Some(put) if put.key != key => {
-                return Some(tr!(
+                return Some(phrase!(
                     "{node} answered {client}'s get of {key} with {shown}, which {writer} put into {other_key}",
                     writer = put.op.client,
                     other_key = put.key
@@ -147,13 +147,13 @@ impl StoreChecker {
         let newer = newer?;
 
         let other = end.op.client;
-        let time = format_time(end.time);
+        let time = whole_ms(end.time);
         let witness = end.node;
         Some(match end.value_read() {
-            Some(_) => tr!(
+            Some(_) => phrase!(
                 "{node} answered {client}'s get of {key} with {shown}, which is stale: before {client} asked, {witness} had returned the newer value {newer} to {other}, at {time}"
             ),
-            None => tr!(
+            None => phrase!(
                 "{node} answered {client}'s get of {key} with {shown}, which is stale: before {client} asked, {witness} had confirmed {other}'s put of the newer value {newer}, at {time}"
             ),
         })

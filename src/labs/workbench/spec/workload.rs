@@ -8,8 +8,8 @@ use faultline_sim::program::ProgramError;
 use faultline_sim::stage::{Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Broken, Condition, Input, Metric, NodeId, Outcome, Phrase, Request, RequestLog, Span,
-    Time, World, msg, phrase, tr,
+    Audience, Broken, Condition, Input, NodeId, Outcome, Phrase, Request, RequestLog, Span, Time,
+    World, phrase, tr,
 };
 
 use super::broadcast::BroadcastChecker;
@@ -42,16 +42,35 @@ enum CorrectnessChecker {
 }
 
 #[derive(Clone)]
+struct FailedRequest {
+    failed_at: Time,
+    node: NodeId,
+    /// The line in which the node's program was waiting for a call, if any.
+    line: Option<usize>,
+    why: Phrase,
+}
+
+impl FailedRequest {
+    fn to_error(&self) -> ProgramError {
+        let message = self.why.to_string();
+        match self.line {
+            Some(line) => ProgramError::at(line, message),
+            None => ProgramError { message, frames: Vec::new() },
+        }
+    }
+}
+
+#[derive(Clone)]
 pub struct WorkloadChecker {
     checker: CorrectnessChecker,
-    served: u64,
-    failed: u64,
+    pub served: u64,
+    pub failed: u64,
     /// Whether the last step gave a client an incorrect answer.
     last_answer_is_wrong: bool,
     /// The time of the latest fault, repair or start.
     last_disturbance_at: Time,
-    /// The last request that failed although the system was required to serve it: the time, the node and the reason.
-    last_unavailable: Option<(Time, NodeId, ProgramError)>,
+    /// The last request that failed although the system was required to serve it.
+    last_unavailable: Option<FailedRequest>,
     /// Whether a client has been told that a put, a broadcast or a transaction has taken effect.
     has_confirmed_write: bool,
 }
@@ -75,9 +94,23 @@ impl WorkloadChecker {
         }
     }
 
+    pub fn is_available(&self, now: Time) -> bool {
+        !matches!(&self.checker, CorrectnessChecker::Store(it) if !it.checks_all_keys())
+            && self.served > 0
+            && self.recent_failure(now).is_none()
+    }
+
+    pub fn is_delivered(&self, world: &World<Node>) -> bool {
+        matches!(&self.checker, CorrectnessChecker::Broadcast(it) if it.are_all_values_delivered(world))
+    }
+
+    pub fn is_settled(&self, world: &World<Node>) -> bool {
+        matches!(&self.checker, CorrectnessChecker::Commit(it) if it.describe_blocked_participant(world).is_none())
+    }
+
     /// Returns the failed request that currently makes the system count as unavailable.
-    fn recent_failure(&self, now: Time) -> Option<&(Time, NodeId, ProgramError)> {
-        self.last_unavailable.as_ref().filter(|(time, ..)| now.since(*time) <= GRACE_PERIOD)
+    fn recent_failure(&self, now: Time) -> Option<&FailedRequest> {
+        self.last_unavailable.as_ref().filter(|it| now.since(it.failed_at) <= GRACE_PERIOD)
     }
 
     /// Returns whether `node` is required to serve requests under the current faults: it is up, and can reach as many
@@ -116,31 +149,29 @@ fn explain_failure(
     client: &Client,
     request: &ClientRequest,
     world: &World<Node>,
-) -> ProgramError {
+) -> FailedRequest {
     let node = request.to;
-    let asked = request.to_message();
+    let asked = request.to_message().to_string();
     let computer = world.node(node).and_then(Node::computer);
     let calls = computer.map_or(0, |it| it.unfinished_calls());
-    let message = match &client.answer {
+    let why = match &client.answer {
         Some(answer) => {
             let answer = format_truncated(answer.value(), 40);
-            tr!(
+            phrase!(
                 "{id} asked {node} for `{asked}` and got `{answer}`, although {node} could have served it"
             )
         }
-        None if calls > 1 => tr!(
+        None if calls > 1 => phrase!(
             "{id} asked {node} for `{asked}` and got no answer within {REQUEST_TIMEOUT}: {calls} handlers of {node} wait in call(), \
              and each is blocked until the later ones return; use send() and defer() instead"
         ),
         None => {
-            tr!("{id} asked {node} for `{asked}` and got no answer within {REQUEST_TIMEOUT}")
+            phrase!("{id} asked {node} for `{asked}` and got no answer within {REQUEST_TIMEOUT}")
         }
     };
 
-    match computer.and_then(|it| it.current_line()).filter(|_| calls > 0) {
-        Some(line) => ProgramError::at(line, message),
-        None => ProgramError { message, frames: Vec::new() },
-    }
+    let line = computer.and_then(|it| it.current_line()).filter(|_| calls > 0);
+    FailedRequest { failed_at: world.now(), node, line, why }
 }
 
 fn clients(world: &World<Node>) -> impl Iterator<Item = &Client> {
@@ -164,8 +195,7 @@ impl ClassChecker for WorkloadChecker {
             let is_due = request.sent_at >= self.last_disturbance_at + GRACE_PERIOD
                 && self.must_serve(request.to, world);
             if progress == RequestProgress::Failed && is_due {
-                self.last_unavailable =
-                    Some((world.now(), request.to, explain_failure(id, client, request, world)));
+                self.last_unavailable = Some(explain_failure(id, client, request, world));
             }
         }
 
@@ -219,24 +249,8 @@ impl ClassChecker for WorkloadChecker {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> bool {
-        let is_available = self.recent_failure(world.now()).is_none();
-        match (goal, &self.checker) {
-            ("served", _) => {
-                self.served > 0 && clients(world).all(|it| it.was_served == Some(true))
-            }
-            ("available", CorrectnessChecker::Store(checker)) if !checker.checks_all_keys() => {
-                false
-            }
-            ("available", _) => self.served > 0 && is_available,
-            ("delivered", CorrectnessChecker::Broadcast(checker)) => {
-                checker.are_all_values_delivered(world)
-            }
-            ("settled", CorrectnessChecker::Commit(checker)) => {
-                checker.describe_blocked_participant(world).is_none()
-            }
-            _ => false,
-        }
+    fn is_working(&self, world: &World<Node>) -> bool {
+        self.served > 0 && clients(world).all(|it| it.was_served == Some(true))
     }
 
     fn has_served(&self, _: &World<Node>) -> bool {
@@ -254,7 +268,7 @@ impl ClassChecker for WorkloadChecker {
             ("available" | "served", _) if self.served == 0 => {
                 Some(tr!("no client has been served yet").into())
             }
-            ("available", _) => Some(self.recent_failure(world.now())?.2.to_string()),
+            ("available", _) => Some(self.recent_failure(world.now())?.to_error().to_string()),
             ("delivered", CorrectnessChecker::Broadcast(checker)) => checker.explain(world),
             ("settled", CorrectnessChecker::Commit(checker)) => checker.explain(world),
             _ => None,
@@ -262,21 +276,12 @@ impl ClassChecker for WorkloadChecker {
     }
 
     fn warning(&self, world: &World<Node>) -> Option<(NodeId, ProgramError)> {
-        let (_, node, warning) = self.recent_failure(world.now())?.clone();
-        Some((node, warning))
+        self.recent_failure(world.now()).map(|it| (it.node, it.to_error()))
     }
 
     fn store(&self) -> Option<&Store<char>> {
         let CorrectnessChecker::Store(checker) = &self.checker else { return None };
         Some(&checker.history)
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("requests served"), unit: "", value: self.served },
-            Metric { name: msg!("requests failed"), unit: "", value: self.failed },
-            Metric { name: msg!("messages"), unit: "", value: world.messages_sent() },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {

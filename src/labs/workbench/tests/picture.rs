@@ -45,5 +45,5 @@ fn a_paused_node_that_missed_an_election_is_no_error() {
 fn following_a_crashed_leader_does_not_seem_to_be_a_disagreement() {
     let mut run = run_with("bully", &Input::Crash(node(1)));
     run.apply(&Input::Crash(node(3))).unwrap();
-    assert_eq!(run.scene().error.as_deref(), Some("no running leader"));
+    assert_eq!(run.scene().error.unwrap().to_string(), "no running leader");
 }

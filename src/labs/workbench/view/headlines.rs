@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, Protocol, RequestLog, Time, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, Protocol, RequestLog, Time, World, claim};
 
 use crate::protocol::computer::Computer;
 use crate::protocol::config::ProgramClass;
@@ -8,13 +8,13 @@ use crate::protocol::node::{COMPUTER_PREFIX, Node, PAYMENT_SERVICE};
 use crate::protocol::python::truncate_text;
 use crate::protocol::reported_state::BreakerState;
 use crate::protocol::variants::{lacks_leader_timeout, leader_timeout_line};
-use crate::spec::{AnyClassChecker, WorkbenchSpec, awake_computers, live_computers};
+use crate::spec::{WorkbenchSpec, awake_computers, live_computers};
 
 /// The node with a role of its own: the breaker, the monitor or the coordinator.
 const FIRST_COMPUTER: NodeId = NodeId::new(COMPUTER_PREFIX, 1);
 
 /// Maximum length of a program's error message in a headline, in characters.
-const MESSAGE_CHARS_MAX: usize = 120;
+pub const MESSAGE_CHARS_MAX: usize = 120;
 
 impl WorkbenchSpec {
     pub(crate) fn headline_claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -37,7 +37,9 @@ impl WorkbenchSpec {
         let if_served = |claim: Claim| is_served.then_some(claim);
 
         match world.config().class {
-            _ if self.hides_leader(world) => Some(claim!(leader_not_shown)),
+            _ if self.election().is_some_and(|it| it.hides_leader(world)) => {
+                Some(claim!(leader_not_shown))
+            }
             ProgramClass::Bully | ProgramClass::Raft => Some(election_claim(world)),
             ProgramClass::Breaker => breaker_claim(world).or_else(|| if_served(claim!(ordering))),
             ProgramClass::Retry => if_served(claim!(ordering)),
@@ -45,7 +47,7 @@ impl WorkbenchSpec {
             ProgramClass::Broadcast => if_served(claim!(broadcasting)),
             // While clients are served, the spec's error says the same and names the participant.
             ProgramClass::Commit
-                if requests.service().failed && !self.class_checker().holds("settled", world) =>
+                if requests.service().failed && !self.workload()?.is_settled(world) =>
             {
                 Some(claim!(participant_blocked))
             }
@@ -58,10 +60,6 @@ impl WorkbenchSpec {
         }
     }
 
-    fn hides_leader(&self, world: &World<Node>) -> bool {
-        matches!(&self.class_checker, AnyClassChecker::Election(it) if it.hides_leader(world))
-    }
-
     fn monitor_claim(&self, world: &World<Node>) -> Option<Claim> {
         running(world).find(|(node, _)| *node == FIRST_COMPUTER)?;
         let workers = self.considered_dead();
@@ -72,45 +70,12 @@ impl WorkbenchSpec {
         }
     }
 
-    fn considered_dead(&self) -> Vec<NodeId> {
-        let AnyClassChecker::Monitor(checker) = &self.class_checker else { return Vec::new() };
-        checker.considered_dead.iter().copied().collect()
+    pub(crate) fn considered_dead(&self) -> Vec<NodeId> {
+        self.monitor().iter().flat_map(|it| &it.considered_dead).copied().collect()
     }
 
-    fn invariant_failure(&self) -> Option<String> {
+    pub(crate) fn invariant_failure(&self) -> Option<String> {
         Some(truncate_text(&self.invariants.failure.as_ref()?.to_string(), MESSAGE_CHARS_MAX))
-    }
-
-    /// Returns a fact that the conditions ask for.
-    pub(crate) fn headline_fact(
-        &self,
-        name: &str,
-        arguments: &[Fact],
-        world: &World<Node>,
-    ) -> Option<Fact> {
-        let node = arguments.first().and_then(Fact::node);
-        let error = || world.node(node?)?.computer()?.program_status().error;
-
-        Some(match name {
-            "followers" => {
-                let followers =
-                    live_computers(world).filter(|(_, it)| it.reported_state.leader == node);
-                Fact::Nodes(followers.map(|(id, _)| id).collect())
-            }
-            "line-has-timeout" => {
-                let source = live_computers(world).next()?.1.source();
-                source.lines().nth(leader_timeout_line() - 1)?.contains("last_heard").into()
-            }
-            "timeout-line" => leader_timeout_line().into(),
-            "shows-leader" => {
-                live_computers(world).any(|(_, it)| it.reported_state.has_key("leader")).into()
-            }
-            "error-line" => error()?.line()?.into(),
-            "error-message" => truncate_text(&error()?.message, MESSAGE_CHARS_MAX).into(),
-            "invariant-failure" => self.invariant_failure()?.into(),
-            "recovering" => self.considered_dead().into(),
-            _ => return None,
-        })
     }
 }
 

@@ -65,6 +65,14 @@ impl Computer {
         NodeView { role, look, badge: if self.class.is_election() { "leader" } else { "" }, fields }
     }
 
+    /// Returns whether the [view](Computer::view) has the look of a leader, without building it.
+    pub fn is_shown_as_leader(&self) -> bool {
+        use ProgramClass::{Broadcast, Bully, Custom, Raft, Store};
+        self.reported_state.leader == Some(self.me)
+            && self.is_running()
+            && matches!(self.class, Bully | Raft | Custom | Broadcast | Store)
+    }
+
     /// Returns the caption under the node, or `None` to use the stage's default caption.
     pub fn caption(&self) -> Option<NodeCaption> {
         if let Some(error) = self.error() {
