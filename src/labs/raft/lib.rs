@@ -232,7 +232,7 @@ pub static LAB: Lab = Lab {
         faultline_kit::jobs::RULES
     ),
     invariants: definitions::INVARIANTS,
-    goals: definitions::GOALS,
+    readings: spec::READINGS,
     recovers_to: "agreed",
     promises: &[
         Promise::new("Make two servers commit different values", "state-machine-safety")
@@ -244,7 +244,6 @@ pub static LAB: Lab = Lab {
         Promise::new("Leave the cluster without a leader", "not no-leader")
             .with_min_duration(Span::from_secs(2)),
     ],
-    selectors: definitions::SELECTORS,
     commands: &[
         Definition {
             name: "put KEY VALUE",
@@ -280,6 +279,9 @@ pub static LAB: Lab = Lab {
         ("done=set snapshot_every", "the number of entries between snapshots is now {1}"),
         ("done=set chunk_items", "the number of items in a snapshot's chunk is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    practice: include_str!("content/practice.txt"),
     notes: include_str!("content/notes.md"),
     studies: STUDIES,
     ring_only: true,

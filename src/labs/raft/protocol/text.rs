@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use faultline_sim::language::deferred::Argument;
 use faultline_sim::text::{Text, append_display};
-use faultline_sim::{append, text};
+use faultline_sim::{Phrase, append, text};
 
 use super::kv::{Answer, Command, Key, RequestNumber};
 use super::log::{Index, Log, Payload, Position, Term};
@@ -38,6 +39,18 @@ pub(crate) struct EntryRange(pub Index, pub Index);
 
 /// The size of a configuration's quorum: `3`, or `2 of n1, n2, n3 and 2 of n1, n4, n5` during a change.
 pub(crate) struct QuorumSize(pub Membership);
+
+impl Argument for Term {
+    fn to_phrase(&self) -> Phrase {
+        self.0.to_phrase()
+    }
+}
+
+impl Argument for Index {
+    fn to_phrase(&self) -> Phrase {
+        self.0.to_phrase()
+    }
+}
 
 impl fmt::Display for Term {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,4 +1,4 @@
-//! Names and descriptions of the lab's invariants, goals and selectors.
+//! Names and descriptions of the lab's invariants.
 
 use faultline_kit::Definition;
 use faultline_kit::jobs;
@@ -72,57 +72,4 @@ pub static INVARIANTS: &[Definition] = &[
         means: "Every answer is as if the requests were executed one at a time, each at some instant between its call and its answer.",
     },
     jobs::FENCED,
-];
-
-/// Conditions that can become true or false during a run.
-pub static GOALS: &[Definition] = &[
-    Definition { name: "agreed", means: "A live majority of all servers follows one live leader." },
-    Definition {
-        name: "leader-has-majority",
-        means: "A live majority follows one live leader, which can exchange messages with a majority.",
-    },
-    Definition { name: "one-leader", means: "Exactly one live server believes it is leader." },
-    Definition { name: "no-leader", means: "No live server believes it is leader." },
-    Definition {
-        name: "two-believe",
-        means: "Split brain: two or more live servers believe they are leader.",
-    },
-    Definition {
-        name: "split-vote",
-        means: "Two or more live candidates ask for votes in the highest term, which has no leader.",
-    },
-    Definition { name: "same-term", means: "All live servers are in the same term." },
-    Definition {
-        name: "patient",
-        means: "In the last second no server started two elections within the shortest election timeout.",
-    },
-    Definition { name: "first-leader", means: "The first leader of the run still leads its term." },
-    Definition { name: "same-logs", means: "All live servers of the cluster have the same log." },
-    Definition {
-        name: "all-committed",
-        means: "All live servers of the cluster have the same log and know that every entry is committed.",
-    },
-    Definition { name: "nobody-waits", means: "No client is waiting for an answer." },
-    jobs::WRITES_KEPT,
-    jobs::IN_ORDER,
-    jobs::DONE_ONCE,
-    jobs::CONFIG_FORWARD,
-];
-
-/// Names by which a script can select a server.
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "leader", means: "The live leader with the highest term." },
-    Definition {
-        name: "old-leader",
-        means: "With split brain, the live leader with the lowest term.",
-    },
-    Definition { name: "follower", means: "The first live follower." },
-    Definition { name: "other-follower", means: "The second live follower." },
-    Definition { name: "candidate", means: "The live candidate with the highest term." },
-    Definition { name: "lowest-live", means: "The live server with the lowest number." },
-    Definition { name: "highest-live", means: "The live server with the highest number." },
-    Definition {
-        name: "behind",
-        means: "The live server with the shortest log, or the first of several.",
-    },
 ];

@@ -17,10 +17,46 @@ pub(super) struct Leadership {
     pub(super) has_quorum: bool,
     /// The latest term that has had a leader, and the time of its election.
     pub(super) latest_election: Option<(Term, Time)>,
-    /// Start of the current period without an agreed leader, if any.
-    pub(super) leaderless_since: Option<Time>,
-    /// Total duration of earlier periods without an agreed leader.
-    pub(super) leaderless_total: Span,
+    /// Time without an agreed leader.
+    pub(super) time_without_quorum: Stopwatch,
+    /// Time in which no live server considered itself the leader.
+    pub(super) leaderless_time: Stopwatch,
+}
+
+impl Leadership {
+    pub(super) fn new(now: Time) -> Leadership {
+        let started = Stopwatch::started_at(now);
+        Leadership {
+            time_without_quorum: started,
+            leaderless_time: started,
+            ..Leadership::default()
+        }
+    }
+}
+
+/// The total time during which a condition has held.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Stopwatch {
+    /// Start of the current period, while the condition holds.
+    since: Option<Time>,
+    /// Total duration of the earlier periods.
+    earlier: Span,
+}
+
+impl Stopwatch {
+    fn started_at(now: Time) -> Stopwatch {
+        Stopwatch { since: Some(now), earlier: Span::ZERO }
+    }
+
+    fn set_running(&mut self, is_running: bool, now: Time) {
+        if is_running != self.since.is_some() {
+            *self = Stopwatch { since: is_running.then_some(now), earlier: self.total(now) };
+        }
+    }
+
+    pub(super) fn total(&self, now: Time) -> Span {
+        self.earlier + self.since.map_or(Span::ZERO, |since| now.since(since))
+    }
 }
 
 impl RaftSpec {
@@ -38,7 +74,7 @@ impl RaftSpec {
 
         let followers: ServerSet =
             self.servers.iter().filter(follows).map(|seen| seen.id).collect();
-        let leadership = Leadership {
+        let mut leadership = Leadership {
             leader: leader.map(|seen| seen.id),
             leader_count: self.servers.iter().filter(leading).count() as u32,
             has_quorum: leader.is_some_and(|leader| leader.members.is_quorum(followers)),
@@ -46,16 +82,9 @@ impl RaftSpec {
             ..self.leadership
         };
 
-        let now = world.now();
-        self.leadership = match (leadership.has_quorum, leadership.leaderless_since) {
-            (true, Some(since)) => Leadership {
-                leaderless_since: None,
-                leaderless_total: leadership.leaderless_total + now.since(since),
-                ..leadership
-            },
-            (false, None) => Leadership { leaderless_since: Some(now), ..leadership },
-            (true, None) | (false, Some(_)) => leadership,
-        };
+        leadership.time_without_quorum.set_running(!leadership.has_quorum, world.now());
+        leadership.leaderless_time.set_running(leadership.leader.is_none(), world.now());
+        self.leadership = leadership;
     }
 
     /// Returns whether a client may not have completed a whole request since the latest election.

@@ -2,7 +2,7 @@
 
 use crate::protocol::config::Reads;
 use crate::protocol::node::{Node, Server};
-use faultline_sim::{NodeId, World, tr};
+use faultline_sim::{NodeId, World, phrase};
 
 use super::{CheckResult, LEASE_READS_FRESH, ONE_LEASE, RaftSpec, node_index, violation};
 
@@ -25,7 +25,7 @@ impl RaftSpec {
             let committed = self.committed_log.last_index();
             return violation(
                 LEASE_READS_FRESH,
-                tr!(
+                phrase!(
                     "{id} answers a read as of entry {applied}, but entry {committed} is committed"
                 ),
             );
@@ -38,7 +38,7 @@ impl RaftSpec {
         let others = world.living().filter(|(other, _)| *other != id);
         let holders = others.filter_map(|(other, part)| Some((other, part.server()?)));
         match holders.into_iter().find(|(other, server)| holds_lease(*other, server, world)) {
-            Some((other, _)) => violation(ONE_LEASE, tr!("{id} and {other} both hold a lease")),
+            Some((other, _)) => violation(ONE_LEASE, phrase!("{id} and {other} both hold a lease")),
             None => Ok(()),
         }
     }

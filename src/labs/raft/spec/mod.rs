@@ -5,11 +5,10 @@
 //! of requests, committed entries and terms, but clones share this data.
 
 pub mod definitions;
-mod facts;
-pub mod goals;
 mod history;
 mod leadership;
 mod leases;
+mod readings;
 pub mod role_transitions;
 mod servers;
 mod snapshots;
@@ -23,18 +22,19 @@ use faultline_sim::stage::{Drawing, SuggestedAction};
 use faultline_sim::view::SceneNode;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeCaption,
-    NodeId, Outcome, Panel, Phrase, RequestLog, Service, SharedVec, Span, Spec, Time, Value, World,
-    msg, phrase,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeCaption, NodeId,
+    Outcome, Panel, Phrase, RequestLog, Service, SharedVec, Span, Spec, Time, Value, World, msg,
+    phrase,
 };
 
 use crate::protocol::kv::{Key, RequestStatus, Store};
 use crate::protocol::log::{Index, Log, Payload, Term};
 use crate::protocol::membership::Membership;
-use crate::protocol::node::{Node, Role};
+use crate::protocol::node::{Node, Role, Server};
 use crate::protocol::printed::PrintedServer;
 use crate::view::headlines;
 use leadership::Leadership;
+pub use readings::READINGS;
 
 /// Observes a run and checks its invariants.
 #[derive(Clone)]
@@ -121,14 +121,11 @@ pub struct ObservedClient {
 
 pub(super) type CheckResult = Result<(), Broken>;
 
-fn violation(invariant: &'static str, why: String) -> CheckResult {
+fn violation(invariant: &'static str, why: Phrase) -> CheckResult {
     Err(Broken { invariant, why })
 }
 
 impl Spec<Node> for RaftSpec {
-    const CONTENT: LabContent =
-        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
-
     const FIELD_TYPES: FieldTypes = &[
         ("last writer", FieldType::Nodes),
         ("last token", FieldType::Number),
@@ -174,7 +171,7 @@ impl Spec<Node> for RaftSpec {
             replay_cache: Default::default(),
             history: linearizability::Store::default(),
             linearizability_violation_rows: Rc::default(),
-            leadership: Leadership { leaderless_since: Some(world.now()), ..Leadership::default() },
+            leadership: Leadership::new(world.now()),
             election_count: 0,
             last_premature_election_at: None,
             command_count: 0,
@@ -241,14 +238,6 @@ impl Spec<Node> for RaftSpec {
             .contains(&invariant)
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        goals::evaluate_goal(self, goal, world)
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        goals::resolve_selector(self, selector, world)
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let believes = match world.node(node) {
             Some(Node::Server(server) | Node::Printed(PrintedServer { server, .. })) => {
@@ -277,36 +266,6 @@ impl Spec<Node> for RaftSpec {
 
     fn standing(&self, world: &World<Node>, node: NodeId) -> Option<faultline_sim::Standing> {
         self.membership_status(node, world)
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let metric = |name, unit, value| Metric { name, unit, value };
-        let since = self.leadership.leaderless_since;
-        let now = since.map_or(Span::ZERO, |since| world.now().since(since));
-        let mut metrics = self.job_monitor.metrics(world);
-        let has_job = !metrics.is_empty();
-
-        // At most four metrics are shown. If the job contributes three of them, the election count is omitted;
-        // elections still appear in the log.
-        if metrics.len() < 3 {
-            metrics.push(metric(msg!("elections"), msg!("elections"), self.election_count));
-        }
-
-        metrics.push(metric(
-            msg!("time without leader"),
-            "µs",
-            (self.leadership.leaderless_total + now).us(),
-        ));
-
-        if has_job {
-            return metrics;
-        }
-
-        metrics.extend([
-            metric(msg!("requests answered"), msg!("requests"), self.requests_answered),
-            metric(msg!("messages"), msg!("messages"), world.messages_sent()),
-        ]);
-        metrics
     }
 
     fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
@@ -355,10 +314,6 @@ impl Spec<Node> for RaftSpec {
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
     }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        self.headline_fact(name, arguments, world)
-    }
 }
 
 impl RaftSpec {
@@ -392,28 +347,13 @@ impl RaftSpec {
         pending.is_some_and(|(.., sent)| world.now().since(sent) > world.config().client_timeout)
     }
 
-    pub(super) fn job_monitor(&self) -> &JobMonitor {
-        &self.job_monitor
-    }
-
     pub(super) fn has_agreed_leader(&self) -> bool {
         self.leadership.has_quorum
-    }
-
-    /// Returns the first leader of the run, with its term.
-    pub(super) fn first_leader(&self) -> Option<(Term, NodeId)> {
-        self.leaders_by_term.get(0).copied()
     }
 
     /// Returns the leader of the highest term that has had one, whether or not it still leads.
     pub(super) fn latest_leader(&self) -> Option<NodeId> {
         self.leaders_by_term.last().map(|(_, leader)| *leader)
-    }
-
-    /// Returns true if no election in the last second was premature. An election is premature if it starts less than
-    /// the minimum election timeout after the same server's previous election.
-    pub(super) fn has_no_recent_premature_election(&self, now: Time) -> bool {
-        self.last_premature_election_at.is_none_or(|at| now.since(at) > Span::from_secs(1))
     }
 
     /// Returns the index or insertion point of `term` in `leaders_by_term`, and the leader of that term, if any.
@@ -484,6 +424,19 @@ impl RoleKind {
             Role::Leader { .. } => RoleKind::Leader,
         }
     }
+}
+
+/// Returns the live servers in id order. Paused servers are excluded.
+pub(crate) fn live_servers(world: &World<Node>) -> impl Iterator<Item = (NodeId, &Server)> {
+    world
+        .nodes()
+        .filter(|(_, condition, _)| *condition == Condition::Up)
+        .filter_map(|(id, _, lab_node)| Some((id, lab_node.server()?)))
+}
+
+pub(crate) fn reaches_majority(world: &World<Node>, id: NodeId, server: &Server) -> bool {
+    let is_connected = |peer: &NodeId| world.reaches(id, *peer) && world.reaches(*peer, id);
+    server.members.is_quorum(server.members.all_voters().iter().filter(is_connected).collect())
 }
 
 /// Applies an entry to `store`, unless the entry's request has already been applied.

@@ -1,8 +1,7 @@
 //! Checks of role transitions (Raft, Figure 4), and of the rule that a leader may commit an entry by counting replicas
 //! only if the entry is from the leader's own term (§5.4.2).
 
-use faultline_sim::language::translate;
-use faultline_sim::{Broken, NodeId, tr};
+use faultline_sim::{Broken, NodeId, Phrase, phrase};
 
 use super::{COMMITS_OWN_TERM, CheckResult, ROLE_CHANGES, RoleKind};
 use crate::protocol::log::{Index, Term};
@@ -61,7 +60,7 @@ pub(crate) fn check_transition(
 
     let why =
         // Translators: each state is like "candidate in term 2".
-        tr!("{id} went from {before} to {after}", before = from.describe(), after = to.describe());
+        phrase!("{id} went from {before} to {after}", before = from.describe(), after = to.describe());
     Err(Broken { invariant: ROLE_CHANGES, why })
 }
 
@@ -73,16 +72,17 @@ pub(crate) fn check_commit_in_own_term(id: NodeId, server: &Server, before: Inde
     if !server.is_leader() || commit <= before || term == own {
         return Ok(());
     }
-    let why = tr!("{id} leads term {own} and commits entry {commit} of term {term} by counting");
+    let why =
+        phrase!("{id} leads term {own} and commits entry {commit} of term {term} by counting");
     Err(Broken { invariant: COMMITS_OWN_TERM, why })
 }
 
 impl RoleState {
-    fn describe(self) -> String {
+    fn describe(self) -> Phrase {
         let RoleState { term, role: standing, leader } = self;
         match (standing, leader) {
-            (RoleKind::Follower, Some(leader)) => tr!("follower of {leader} in term {term}"),
-            _ => tr!("{role} in term {term}", role = translate(standing.name())),
+            (RoleKind::Follower, Some(leader)) => phrase!("follower of {leader} in term {term}"),
+            _ => phrase!("{role} in term {term}", role = Phrase::key(standing.name())),
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::protocol::config::Changes;
 use crate::protocol::log::{Entry, Index, Log, Payload, Term};
 use crate::protocol::node::{Node, Server, ServerSet};
 use faultline_sim::world::StepKind;
-use faultline_sim::{NodeId, World, tr, trn};
+use faultline_sim::{NodeId, Phrase, World, phrase};
 
 use super::{
     APPLIED_IS_IMMUTABLE, COMMITTED_ON_MAJORITY, CheckResult, Discard, EXACTLY_ONCE,
@@ -154,7 +154,7 @@ impl RaftSpec {
             let new = server.term();
             return violation(
                 MONOTONIC_TERM_AND_COMMIT,
-                tr!("{id} went from term {old} back to term {new}"),
+                phrase!("{id} went from term {old} back to term {new}"),
             );
         }
         Ok(())
@@ -166,7 +166,7 @@ impl RaftSpec {
         let (slot, leader) = self.leader_of(term);
         if let Some(other) = leader {
             if other != id {
-                let why = tr!("{other} and {id} were both elected in term {term}");
+                let why = phrase!("{other} and {id} were both elected in term {term}");
                 return violation(ONE_LEADER_PER_TERM, why);
             }
             return Ok(());
@@ -194,7 +194,9 @@ impl RaftSpec {
         violation(
             LEADER_COMPLETENESS,
             // Translators: {lacks} is the number of the entry, and {what} is its content in brackets.
-            tr!("{id} leads term {term} without entry {lacks}{what}, which was already committed"),
+            phrase!(
+                "{id} leads term {term} without entry {lacks}{what}, which was already committed"
+            ),
         )
     }
 
@@ -225,14 +227,14 @@ impl RaftSpec {
         let lost = first_difference(log, &seen.log, seen.log.last_index());
         let leads = |role| role == RoleKind::Leader;
         let append_only = if leads(seen.role) && leads(role) && seen.term == server.term() {
-            let why = tr!("{id} changed entry {lost} of its own log while it led");
+            let why = phrase!("{id} changed entry {lost} of its own log while it led");
             violation(LEADER_APPEND_ONLY, why)
         } else {
             Ok(())
         };
 
         let applied = if lost <= seen.last_applied {
-            let why = tr!("{id} changed entry {lost}, which it had applied");
+            let why = phrase!("{id} changed entry {lost}, which it had applied");
             violation(APPLIED_IS_IMMUTABLE, why)
         } else {
             Ok(())
@@ -256,8 +258,10 @@ impl RaftSpec {
             return Ok(());
         }
 
-        let why = tr!(
-            "{id} changes the cluster from {before} to {now}, and both could decide separately"
+        let why = phrase!(
+            "{id} changes the cluster from {before} to {now}, and both could decide separately",
+            before = before.to_string(),
+            now = now.to_string()
         );
         violation(MAJORITIES_OVERLAP, why)
     }
@@ -281,7 +285,7 @@ impl RaftSpec {
                 let other = other.id;
                 return violation(
                     LOG_MATCHING,
-                    tr!(
+                    phrase!(
                         "{id} and {other} agree on entry {at} of term {at_term}, but not on entry {differs}"
                     ),
                 );
@@ -299,7 +303,7 @@ impl RaftSpec {
         let ObservedServer { commit_index: commit, last_applied: applied, .. } =
             self.servers[node_index(id)];
         if server.commit_index < commit {
-            let why = tr!(
+            let why = phrase!(
                 "{id}'s commit index went from {commit} back to {index}",
                 index = server.commit_index
             );
@@ -311,13 +315,14 @@ impl RaftSpec {
         let log = server.log().uncompacted();
         if known > applied && !log.agrees_up_to(&self.committed_log, known) {
             let differs = self.first_difference_from_committed(&log, known);
-            let text =
-                |log: &Log| log.get(differs).map_or(tr!("nothing").into(), |e| entry_text(&e));
+            let text = |log: &Log| log.get(differs).map_or(phrase!("nothing"), |e| entry_text(&e));
             let mine = text(&log);
             let theirs = text(&self.committed_log);
             return violation(
                 STATE_MACHINE_SAFETY,
-                tr!("{id} applied {mine} as entry {differs}, where {theirs} was applied before"),
+                phrase!(
+                    "{id} applied {mine} as entry {differs}, where {theirs} was applied before"
+                ),
             );
         }
 
@@ -395,8 +400,10 @@ impl RaftSpec {
         let cluster = self.committing_members;
         violation(
             COMMITTED_ON_MAJORITY,
-            tr!(
-                "entry {up_to} is committed, but only on the disks of {holders}; the cluster is {cluster}"
+            phrase!(
+                "entry {up_to} is committed, but only on the disks of {holders}; the cluster is {cluster}",
+                holders = holders.to_string(),
+                cluster = cluster.to_string()
             ),
         )
     }
@@ -411,8 +418,7 @@ impl RaftSpec {
 
         violation(
             EXACTLY_ONCE,
-            trn!(
-                has,
+            phrase!([has]
                 "{has} requests took effect on {id}, but only {should} different ones were committed",
                 "{has} requests took effect on {id}, but only {should} different ones were committed"
             ),
@@ -439,6 +445,6 @@ fn first_difference(a: &Log, b: &Log, up_to: Index) -> Index {
     Index(differs)
 }
 
-fn entry_text(entry: &Entry) -> String {
-    tr!("{content} of term {term}", content = entry.payload, term = entry.term)
+fn entry_text(entry: &Entry) -> Phrase {
+    phrase!("{content} of term {term}", content = entry.payload.to_string(), term = entry.term)
 }

@@ -3,7 +3,7 @@
 use crate::protocol::kv::Store;
 use crate::protocol::log::{Index, Payload};
 use crate::protocol::node::Server;
-use faultline_sim::{NodeId, tr};
+use faultline_sim::{NodeId, phrase};
 
 use super::{CheckResult, RaftSpec, SNAPSHOT_IS_PREFIX, apply_payload_once, violation};
 
@@ -13,7 +13,8 @@ impl RaftSpec {
         let Some(snapshot) = server.disk.snapshot.clone() else { return Ok(()) };
         let index = snapshot.last_included.index;
         if self.committed_log.fingerprint(index) != Some(snapshot.fingerprint) {
-            let why = tr!("{id}'s snapshot up to entry {index} differs from the committed entries");
+            let why =
+                phrase!("{id}'s snapshot up to entry {index} differs from the committed entries");
             return violation(SNAPSHOT_IS_PREFIX, why);
         }
 
@@ -25,7 +26,7 @@ impl RaftSpec {
             return Ok(());
         }
 
-        let why = tr!("{id}'s snapshot up to entry {index} is not the state after that entry");
+        let why = phrase!("{id}'s snapshot up to entry {index} is not the state after that entry");
         violation(SNAPSHOT_IS_PREFIX, why)
     }
 

@@ -332,7 +332,7 @@ fn assert_shows_non_linearizable_operations(text: &str, read_at: &str) {
 
     let why =
         "no order of the operations on x explains that c1's get answered 1: it could only answer 2";
-    assert!(violations[0].why.starts_with(why), "{}", violations[0].why);
+    assert!(violations[0].why.to_string().starts_with(why), "{}", violations[0].why);
 }
 
 /// The linearizability check is abandoned for a key with too many concurrent operations. A panel lists such keys, so

@@ -7,8 +7,7 @@ use faultline_sim::{Claim, Condition, NodeId, Outcome, RequestLog, Time, UserSta
 
 use crate::protocol::node::{Node, Role, Server, ServerSet};
 use crate::protocol::variants::Flaw;
-use crate::spec::RaftSpec;
-use crate::spec::goals::{live_servers, reaches_majority};
+use crate::spec::{RaftSpec, live_servers, reaches_majority};
 
 pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
     if world.now() == Time::ZERO && world.nodes().count() < world.roster().ids().len() {
