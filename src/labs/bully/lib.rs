@@ -138,12 +138,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::jobs::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "agreed",
     promises: &[Promise::new("Elect two leaders at once", "one-leader")
         .with_min_duration(Span::from_secs(1))
         .with_actions(&["crash", "pause", "cut", "partition", "link"])],
-    selectors: spec::SELECTORS,
     commands: message::Command::DEFINITIONS,
     faults: message::Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["election", "send-error", "claim", "ask-all"])],
@@ -169,6 +168,9 @@ pub static LAB: Lab = Lab {
             "a node that gave way now waits {1} to hear from the winner",
         ),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    practice: include_str!("content/practice.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

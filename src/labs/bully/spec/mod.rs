@@ -1,6 +1,7 @@
 //! The external observer of a run: invariants, goals, selectors and metrics.
 
 pub mod elections;
+mod readings;
 
 use faultline_kit::Definition;
 use faultline_kit::jobs::{self, JobMonitor, JobView, Jobs};
@@ -8,9 +9,8 @@ use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, Input, LabContent,
-    Metric, NodeId, Outcome, Panel, Phrase, RequestLog, Service, Span, Spec, Time, Value, World,
-    msg, phrase, tr,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, Input, NodeId, Outcome,
+    Panel, Phrase, RequestLog, Service, Span, Spec, Time, Value, World, msg, phrase, tr,
 };
 
 use crate::protocol::config::Config;
@@ -21,6 +21,7 @@ use crate::protocol::rules::Rule;
 use crate::view;
 use crate::view::headlines;
 use elections::ElectionHistory;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -42,35 +43,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "A node that holds an election follows no leader.",
     },
     jobs::FENCED,
-];
-
-pub static GOALS: &[Definition] = &[
-    Definition {
-        name: "one-leader",
-        means: "At most one live node believes it is leader. A partition breaks this, because Bully \
-                needs no majority.",
-    },
-    Definition {
-        name: "agreed",
-        means: "Every live node follows the highest live node, which believes it is leader.",
-    },
-    Definition { name: "led", means: "At least one live node believes it is leader." },
-    Definition {
-        name: "quiet",
-        means: "No live node holds an election, and no election message is in flight.",
-    },
-    jobs::WRITES_KEPT,
-    jobs::IN_ORDER,
-    jobs::DONE_ONCE,
-    jobs::CONFIG_FORWARD,
-];
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "leader", means: "The highest live node that believes it is leader." },
-    Definition { name: "highest-live", means: "The highest live node: the one that should lead." },
-    Definition { name: "next-in-line", means: "The second-highest live node." },
-    Definition { name: "lowest-live", means: "The lowest live node." },
-    Definition { name: "candidate", means: "The highest live node that holds an election." },
 ];
 
 /// The state that the spec reads from a node, in both the corrected and the as-printed variant.
@@ -191,11 +163,10 @@ pub struct BullySpec {
     election_epochs: Vec<Vec<u64>>,
     pub elections: ElectionHistory,
     quiescence: Quiescence,
-    /// Start of the current period without a live leader. `None` until the first leader is elected, and whenever a live
-    /// leader exists.
-    leaderless_since: Option<Time>,
-    /// Total duration of earlier periods without a leader.
-    leaderless_time: Span,
+    /// Time without a live leader since the first one was elected.
+    time_between_leaders: Stopwatch,
+    /// Time since the start in which no live node was shown as the leader.
+    leaderless_time: Stopwatch,
     /// Observer of the work that the leader coordinates, such as writes or locks.
     pub job_monitor: JobMonitor,
 }
@@ -205,6 +176,31 @@ struct ObservedNode {
     known_leader: Option<NodeId>,
     is_acting_leader: bool,
     is_electing: bool,
+}
+
+/// The total time during which a condition has held.
+#[derive(Clone, Copy, Default)]
+struct Stopwatch {
+    /// Start of the current period, while the condition holds.
+    since: Option<Time>,
+    /// Total duration of the earlier periods.
+    earlier: Span,
+}
+
+impl Stopwatch {
+    fn started_at(now: Time) -> Stopwatch {
+        Stopwatch { since: Some(now), earlier: Span::ZERO }
+    }
+
+    fn set_running(&mut self, is_running: bool, now: Time) {
+        if is_running != self.since.is_some() {
+            *self = Stopwatch { since: is_running.then_some(now), earlier: self.total(now) };
+        }
+    }
+
+    fn total(&self, now: Time) -> Span {
+        self.earlier + self.since.map_or(Span::ZERO, |since| now.since(since))
+    }
 }
 
 /// Maximum number of election epochs stored per node.
@@ -226,9 +222,6 @@ struct Quiescence {
 }
 
 impl<P: ElectionParticipant> Spec<P> for BullySpec {
-    const CONTENT: LabContent =
-        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
-
     const FIELD_TYPES: FieldTypes = &[
         ("leader", FieldType::Nodes),
         ("sent ELECTION to", FieldType::Nodes),
@@ -255,8 +248,8 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
                 has_late_messages: true,
                 required_quiet_time: world.config().settle_time(),
             },
-            leaderless_since: None,
-            leaderless_time: Span::ZERO,
+            time_between_leaders: Stopwatch::default(),
+            leaderless_time: Stopwatch::started_at(world.now()),
             job_monitor: JobMonitor::new(world),
         }
     }
@@ -327,35 +320,6 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
         self.quiescence.required_quiet_time
     }
 
-    fn holds(&self, goal: &str, world: &World<P>) -> Option<bool> {
-        match goal {
-            "one-leader" => Some(leaders(world).count() <= 1),
-            "agreed" => Some(highest_live_member(world).is_some_and(|(top, node)| {
-                node.is_acting_leader()
-                    && live_members(world).all(|(_, node)| node.known_leader() == Some(top))
-            })),
-            "led" => Some(leaders(world).next().is_some()),
-            "quiet" => Some(elections::has_no_election_activity(world)),
-            _ => self.job_monitor.holds(goal, world),
-        }
-    }
-
-    fn find(&self, selector: &str, world: &World<P>) -> Option<NodeId> {
-        match selector {
-            "leader" => leaders(world).last(),
-            "highest-live" => highest_live_member(world).map(|(id, _)| id),
-            "next-in-line" => {
-                let ids: Vec<NodeId> = live_members(world).map(|(id, _)| id).collect();
-                ids.len().checked_sub(2).map(|index| ids[index])
-            }
-            "lowest-live" => live_members(world).next().map(|(id, _)| id),
-            "candidate" => {
-                live_members(world).filter(|(_, node)| node.is_electing()).last().map(|(id, _)| id)
-            }
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<P>, node: NodeId) -> Vec<Belief> {
         let Some(state) = world.node(node) else { return Vec::new() };
         let truth = leaders(world).last();
@@ -368,30 +332,6 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
             right,
             note: leader_note(world, node, believes, truth),
         }]
-    }
-
-    fn metrics(&self, world: &World<P>) -> Vec<Metric> {
-        let none = Span::ZERO;
-        let count = self.elections.count();
-        let since = self.leaderless_since;
-        let leaderless =
-            self.leaderless_time + since.map_or(none, |since| world.now().since(since));
-        let metric = |name, unit, value| Metric { name, unit, value };
-        let mut metrics = self.job_monitor.metrics(world);
-        let has_job = !metrics.is_empty();
-
-        // At most four metrics are shown. If the leader's job already provides three, the election count appears only
-        // in the elections panel.
-        if metrics.len() < 3 {
-            metrics.push(metric(msg!("elections"), "", count));
-        }
-        metrics.push(metric(msg!("time without a leader"), "µs", leaderless.us()));
-        if !has_job {
-            let messages = self.elections.last().map_or(0, |election| election.message_count());
-            metrics.insert(0, metric(msg!("last election"), msg!("messages"), messages));
-            metrics.push(metric(msg!("leaders now"), "", leaders(world).count() as u64));
-        }
-        metrics
     }
 
     fn facts(view: &Viewpoint<P>) -> Option<Facts> {
@@ -444,10 +384,6 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
 
     fn claims(&self, world: &World<P>, _: &RequestLog) -> Vec<Claim> {
         headlines::claim(world).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<P>) -> Option<Fact> {
-        headlines::fact(name, arguments, world)
     }
 }
 
@@ -512,15 +448,12 @@ impl BullySpec {
 
     fn track_leadership<P: ElectionParticipant>(&mut self, world: &World<P>) {
         let now = world.now();
-        let led = leaders(world).next().is_some();
-        match self.leaderless_since {
-            Some(since) if led => {
-                self.leaderless_time += now.since(since);
-                self.leaderless_since = None;
-            }
-            None if !led && self.elections.had_leader() => self.leaderless_since = Some(now),
-            Some(_) | None => {}
-        }
+        let mut acting = live_members(world).filter(|(_, node)| node.is_acting_leader()).peekable();
+        let is_between_leaders = acting.peek().is_none() && self.elections.had_leader();
+        self.time_between_leaders.set_running(is_between_leaders, now);
+
+        // The course's code still acts as the leader during its own election, but is shown as a candidate.
+        self.leaderless_time.set_running(acting.all(|(_, node)| node.is_electing()), now);
     }
 
     fn check_node_invariants<P: ElectionParticipant>(
@@ -535,18 +468,18 @@ impl BullySpec {
 
         let followed = node.known_leader();
         if let Some(leader) = followed.filter(|leader| *leader < id) {
-            let why = tr!("{id} follows {leader}");
+            let why = phrase!("{id} follows {leader}");
             return Err(Broken { invariant: "never-follows-lower", why });
         }
         if node.is_waiting() && world.timers(id).next().is_none() {
-            let why = tr!("{id} is waiting without a timer");
+            let why = phrase!("{id} is waiting without a timer");
             return Err(Broken { invariant: "no-wait-without-timer", why });
         }
 
         if node.is_electing()
             && let Some(leader) = followed
         {
-            let why = tr!("{id} holds an election and follows {leader}");
+            let why = phrase!("{id} holds an election and follows {leader}");
             return Err(Broken { invariant: "elects-leaderless", why });
         }
         Ok(())
@@ -563,7 +496,7 @@ impl BullySpec {
         let held = &mut self.election_epochs[slot];
         let epoch = node.last_election_epoch();
         if held.contains(&epoch) {
-            let why = tr!("{id} starts a second election in the same epoch");
+            let why = phrase!("{id} starts a second election in the same epoch");
             return Err(Broken { invariant: "one-election-an-epoch", why });
         }
 
@@ -588,9 +521,11 @@ impl BullySpec {
             Some((id, node)) => {
                 let why = match node.known_leader() {
                     Some(leader) => {
-                        tr!("{top} is the highest live node, but {id} still follows {leader}")
+                        phrase!("{top} is the highest live node, but {id} still follows {leader}")
                     }
-                    None => tr!("{top} is the highest live node, but {id} still follows nobody"),
+                    None => {
+                        phrase!("{top} is the highest live node, but {id} still follows nobody")
+                    }
                 };
                 Err(Broken { invariant: "agree-when-quiet", why })
             }

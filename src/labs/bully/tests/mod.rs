@@ -56,7 +56,7 @@ fn apply_input(run: &mut dyn Run, input: &str) {
 fn settled_cluster(nodes: u64) -> Running<Node, BullySpec> {
     let mut run = corrected_cluster(&setup(&[("nodes", nodes)]));
     run_for(&mut run, SECOND);
-    assert_eq!(run.holds("agreed"), Some(true));
+    assert_eq!(run.as_dyn().holds("agreed"), Some(true));
     run
 }
 
@@ -92,7 +92,7 @@ fn message_counts_match_the_formula_for_every_initiator() {
                 }
                 apply_input(&mut run, &format!("fire n{i} silence"));
                 run_for(&mut run, SECOND);
-                assert_eq!(run.find("leader"), Some(NodeId::server(h as u8)));
+                assert_eq!(run.as_dyn().find("leader"), Some(NodeId::server(h as u8)));
                 assert_eq!(message_counts(&run), predicted_counts(n, i, h), "n={n}, i={i}, h={h}");
             }
         }
@@ -130,7 +130,7 @@ fn lost_coordinator_message_causes_one_extra_election() {
     }
 
     run_for(&mut run, SECOND);
-    assert_eq!(run.holds("agreed"), Some(true));
+    assert_eq!(run.as_dyn().holds("agreed"), Some(true));
     assert_eq!(message_counts(&run), (5, 2, 2));
 }
 
@@ -141,7 +141,7 @@ fn as_printed_message_count_doubles_with_each_added_node() {
         run_for(&mut run, SECOND);
         apply_input(&mut run, "command n1 election");
         run_for(&mut run, Span::from_secs(55));
-        assert_eq!(run.holds("agreed"), Some(true));
+        assert_eq!(run.as_dyn().holds("agreed"), Some(true));
         let (election, _, coordinator) = run.spec().last_election().unwrap().counts_by_kind();
         let n = u64::from(n);
         assert_eq!(election, (1 << (n - 1)) - 1, "n={n}");

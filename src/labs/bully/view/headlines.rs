@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, Time, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, Time, World, claim};
 
 use crate::spec::elections::has_no_election_activity;
 use crate::spec::{ElectionParticipant, is_idle, leaders, live_members};
@@ -83,37 +83,4 @@ fn stopped_leaders<P: ElectionParticipant>(world: &World<P>) -> impl Iterator<It
         *condition != Condition::Up && node.is_acting_leader() && !node.is_electing()
     };
     world.nodes().filter(led).map(|(id, ..)| id)
-}
-
-/// Returns a fact that the conditions ask for.
-pub fn fact<P: ElectionParticipant>(
-    name: &str,
-    arguments: &[Fact],
-    world: &World<P>,
-) -> Option<Fact> {
-    if name == "stopped-bystanders" {
-        // A stopped node that outranks a rival, and is linked to all of them, would have kept that rival from leading.
-        let rivals = arguments.first()?.nodes();
-        let mediates = |node: NodeId| {
-            rivals.iter().any(|it| *it < node)
-                && rivals.iter().all(|it| !world.is_cut(*it, node) && !world.is_cut(node, *it))
-        };
-
-        let members = world.roster().all('n').iter().copied();
-        return Some(Fact::Nodes(
-            members
-                .filter(|it| world.condition(*it) != Some(Condition::Up) && !mediates(*it))
-                .collect(),
-        ));
-    }
-
-    let node = arguments.first()?.node()?;
-    match name {
-        "followers" => {
-            let followers = world.living().filter(|(_, it)| it.known_leader() == Some(node));
-            Some(Fact::Nodes(followers.map(|(id, _)| id).collect()))
-        }
-        "detected" => Some(world.ledger().is_stop_detected(node).into()),
-        _ => None,
-    }
 }

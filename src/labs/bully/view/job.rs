@@ -1,6 +1,6 @@
 //! The leader's job in the picture: its clients, its storage, and the damage that was done.
 
-use faultline_kit::jobs::{Job, JobClient, JobMonitor, Storage};
+use faultline_kit::jobs::{Job, JobClient, JobMonitor, Storage, find_storage};
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::{
     Key, Paint, Rect, Sheet, Sign, Tone, bezier_points, point_along, s_curve, stroke, xywh,
@@ -38,7 +38,12 @@ impl JobFacts {
     ) -> Option<JobFacts> {
         let job = world.config().jobs.job?;
         let leader = world.living().filter_map(|(_, it)| it.in_charge()).last();
-        let damage = monitor.metrics(world).get(usize::from(job != Job::Lock))?.value;
+        let damage = match job {
+            Job::Primary => monitor.lost_writes(world),
+            Job::Lock => find_storage(world).map_or(0, |it| it.late),
+            Job::Tasks => monitor.duplicated_or_lost_tasks(world),
+            Job::Config => monitor.non_monotonic_reads,
+        };
         let states = world.user_states(requests);
         let user = |&id: &NodeId| {
             let node =
