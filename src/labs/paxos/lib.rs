@@ -37,7 +37,7 @@ mod tests;
 mod view;
 
 use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
-use faultline_sim::{Latency, LinkSettings, Roster, World};
+use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 use protocol::{config, node, variants};
 
 /// The Paxos lab.
@@ -53,7 +53,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "nobody-overdue",
     promises: &[
         Promise::new("Sell the seat twice", "one-owner")
@@ -63,7 +63,6 @@ pub static LAB: Lab = Lab {
             .with_failure_description("no name is chosen")
             .with_min_duration(spec::DEADLINE),
     ],
-    selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     targets: &[Recipients::with_letter('p', &["propose"])],
     scenarios: content::SCENARIOS,
@@ -81,6 +80,9 @@ pub static LAB: Lab = Lab {
         ("done=set accept_quorum 0", "the accept quorum is now a majority"),
         ("done=set backoff_ms", "the longest backoff is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    tempo: Some(Span::from_ms(200)),
     notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)?) as Box<dyn Run>),
     ..Lab::EMPTY

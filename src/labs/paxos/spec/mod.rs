@@ -2,15 +2,16 @@
 
 pub mod explore;
 pub mod history;
+mod readings;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::orders::System;
 use faultline_sim::requests::{Outcome, Request};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Phrase, RequestLog, Span, Spec, Time, World, msg, phrase, tr,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Phrase, RequestLog,
+    Span, Spec, Time, World, msg, phrase,
 };
 
 use crate::protocol::config::{ACCEPTORS_MAX, ASK_AGAIN, PAUSE};
@@ -20,6 +21,7 @@ use crate::protocol::proposer::{Proposer, acceptor_ids};
 use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
 use history::History;
+pub use readings::READINGS;
 
 /// How long a client waits for an answer.
 pub const DEADLINE: Span = Span::from_secs(5);
@@ -34,19 +36,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "An acceptor's promise covers every round that it has promised or accepted.",
     },
 ];
-
-goals! {
-    AnnaChosen: "A quorum has accepted Anna in one round.",
-    BenChosen: "A quorum has accepted Ben in one round.",
-    OneOwner: "At most one name has been chosen.",
-    Undecided: "Somebody has asked for the seat, and no name has been chosen.",
-    MajorityHeldAnna: "At some moment, a majority of the acceptors held Anna, from any rounds.",
-    BothHeardAnna: "Both clients were told that the seat is Anna's, and Ben was never chosen.",
-    NobodyOverdue: "No client has been waiting for more than 5 s.",
-}
-
-pub static SELECTORS: &[Definition] =
-    &[Definition { name: "proposer", means: "The agent with the highest round in progress." }];
 
 /// Why a round failed.
 #[derive(Clone, Copy, PartialEq)]
@@ -161,13 +150,19 @@ impl PaxosSpec {
             self.history.choices[..]
             && config.quorums_overlap()
         {
-            let why = tr!("round {first_round} chose {first}, and round {round} chose {name}");
+            let why = phrase!(
+                "round {first_round} chose {first}, and round {round} chose {name}",
+                first = first.text(),
+                name = name.text()
+            );
             return Err(Broken { invariant: "sold-once", why });
         }
 
         if acceptor.promised < *highest {
-            let why =
-                tr!("{id} took part in round {highest}, but has not closed the rounds below it");
+            let why = phrase!(
+                "{id} took part in round {highest}, but has not closed the rounds below it",
+                highest = *highest
+            );
             return Err(Broken { invariant: "promises-kept", why });
         }
         Ok(())
@@ -217,8 +212,6 @@ impl PaxosSpec {
 }
 
 impl Spec<Node> for PaxosSpec {
-    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(200));
-
     const FIELD_TYPES: FieldTypes = &[
         ("accepted", FieldType::Words(&["nobody", "Anna", "Ben"])),
         ("proposes", FieldType::Words(&["nobody", "Anna", "Ben"])),
@@ -290,9 +283,7 @@ impl Spec<Node> for PaxosSpec {
             }
         }
 
-        log.set_damage(self.history.is_sold_twice().into(), || {
-            tr!("the seat was sold twice").into()
-        });
+        log.set_damage(self.history.is_sold_twice().into(), || phrase!("the seat was sold twice"));
         log.set_wronged(self.history.is_sold_twice().into());
     }
 
@@ -324,42 +315,8 @@ impl Spec<Node> for PaxosSpec {
         claim != "sold-once" || world.config().quorums_overlap()
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let mut requests = self.clients.iter().filter_map(|it| it.waiting_since);
-        Some(match Goal::named(goal)? {
-            Goal::AnnaChosen => self.history.has_chosen(Name::Anna),
-            Goal::BenChosen => self.history.has_chosen(Name::Ben),
-            Goal::OneOwner => !self.history.is_sold_twice(),
-            Goal::Undecided => requests.next().is_some() && self.history.owner().is_none(),
-            Goal::MajorityHeldAnna => self.has_majority_held_anna,
-            Goal::BothHeardAnna => {
-                self.clients.iter().all(|it| it.told == Some(Name::Anna))
-                    && !self.history.has_chosen(Name::Ben)
-            }
-            Goal::NobodyOverdue => requests.all(|since| world.now().since(since) <= DEADLINE),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let agents = Name::BOTH.into_iter().filter_map(|name| agent_of(world, name));
-        let highest = agents.filter(|it| it.is_in_round()).map(|it| it.round).max()?;
-        (selector == "proposer").then(|| Name::of_round(highest).agent())
-    }
-
     fn beliefs(&self, _: &World<Node>, _: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("rounds"), unit: "", value: self.history.rounds_started },
-            Metric {
-                name: msg!("names chosen"),
-                unit: "",
-                value: self.history.choices.len() as u64,
-            },
-            Metric { name: msg!("messages"), unit: "", value: world.messages_sent() },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -376,9 +333,5 @@ impl Spec<Node> for PaxosSpec {
 
     fn claims(&self, world: &World<Node>, _: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, arguments, self, world)
     }
 }

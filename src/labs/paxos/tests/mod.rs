@@ -201,7 +201,8 @@ fn the_duel_is_solved_only_when_both_clients_are_served() {
 #[test]
 fn the_headline_includes_an_idle_agent_without_a_quorum() {
     let end = play("lab paxos seed=1; 2600ms crash a3; +0ms partition a1 | p1 p2 a2 a3; 4s stop");
-    assert_eq!(end.run.fact("stranded", &[]).unwrap().nodes().len(), 2);
+    let stranded = crate::LAB.reading("stranded").unwrap();
+    assert_eq!(end.run.read(stranded, &[]).unwrap().nodes().len(), 2);
 }
 
 #[test]

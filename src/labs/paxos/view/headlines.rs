@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, World, claim};
+use faultline_sim::{Claim, Condition, World, claim};
 
 use crate::protocol::message::{Name, Vote};
 use crate::protocol::node::Node;
@@ -103,40 +103,4 @@ fn before_choice(spec: &PaxosSpec, world: &World<Node>) -> Claim {
         }
         _ => claim!(preparing, agent, round),
     }
-}
-
-pub fn fact(fact: &str, arguments: &[Fact], spec: &PaxosSpec, world: &World<Node>) -> Option<Fact> {
-    let config = world.config();
-    let history = &spec.history;
-    let name =
-        Name::BOTH.into_iter().find(|it| arguments.first().and_then(Fact::text) == Some(it.text()));
-
-    Some(match fact {
-        "promise-quorum" => config.promise_quorum().into(),
-        "accept-quorum" => config.accept_quorum().into(),
-        "stranded" => agents_without_quorum(world).into(),
-        "rejections" => history.round(arguments.first()?.number()? as u64)?.rejected.count().into(),
-        "rounds" => history.rounds_started.into(),
-        "erased" => spec.erased.clone().into(),
-        "holders" => holders(world, name?).collect::<Vec<_>>().into(),
-        "told" => spec.clients.iter().filter(|it| it.told == name).count().into(),
-        "outbid" => {
-            spec.clients.iter().filter(|it| it.setback == Some(Setback::Rejected)).count().into()
-        }
-        "last-proposal" => spec.clients[Name::of_agent(arguments.first()?.node()?) as usize]
-            .proposal
-            .map_or("", |it| it.name.text())
-            .into(),
-        // The most acceptances of a name in one round, or in the given round.
-        "votes" => {
-            let name = name?;
-            let number = arguments.get(1).and_then(Fact::number);
-            let rounds = history
-                .rounds
-                .iter()
-                .filter(|it| number.is_none_or(|number| number as u64 == it.number));
-            rounds.map(|it| it.accepted[name as usize].count()).max().unwrap_or(0).into()
-        }
-        _ => return None,
-    })
 }
