@@ -116,12 +116,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "served",
     promises: &[Promise::new("Make two honest replicas write different histories", "not split")
         .with_effect_delay(Span::from_secs(10))
         .relying_on(Assumption::LiarsWithinLimit)],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[
@@ -160,6 +159,8 @@ pub static LAB: Lab = Lab {
         ("done=tell", "{0} changes what it tells {1} to “{2}”"),
         ("done=set pause_ms", "the pause between requests is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

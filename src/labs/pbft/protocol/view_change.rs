@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_kit::{fire, seeded_bug};
-use faultline_sim::{Cx, NodeId, tr};
+use faultline_sim::{Cx, NodeId, phrase};
 
 use super::certificate::{
     NewView, ViewChange, is_signed_by_quorum, newest_checkpoint, proposals_for_new_view,
@@ -48,7 +48,7 @@ impl Replica {
             cx.doubt(primary);
         }
         if !self.lies.is_liar() {
-            cx.report_detection(tr!("a replica times out").into());
+            cx.report_detection(phrase!("a replica times out"));
         }
         self.request_view_change(view + 1, cx);
     }

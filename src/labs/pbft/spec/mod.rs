@@ -2,14 +2,16 @@
 //!
 //! Every answer is wrong once honest replicas have different histories.
 
+mod readings;
+
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, LabContent, Metric, NodeId, Outcome, Panel,
-    Phrase, Request, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr,
+    Audience, Belief, Broken, Claim, Condition, NodeId, Outcome, Panel, Phrase, Request,
+    RequestLog, Span, Spec, Time, Value, World, phrase,
 };
 
 use crate::protocol::client::Client;
@@ -20,6 +22,7 @@ use crate::protocol::replica::Replica;
 use crate::protocol::rules::Rule;
 use crate::view;
 use crate::view::headlines;
+pub use readings::READINGS;
 
 /// Maximum number of sequence numbers stored in the observed history.
 const MAX_HISTORY_ENTRIES: usize = 200;
@@ -42,22 +45,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "No honest replica counts another replica's vote twice.",
     },
     Definition { name: "log-bounded", means: "No log reaches beyond the high water mark." },
-];
-
-goals! {
-    Served: "No client has timed out or accepted a false result.",
-    Answered: "No client waits for an answer.",
-    Led: "Enough honest replicas follow an honest primary.",
-    Outvoted: "A replica lies, but no client notices.",
-    Split: "Two honest replicas have different histories.",
-    Level: "All replicas have carried out the same requests.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "idle-client", means: "A client that is not waiting for an answer." },
-    Definition { name: "primary", means: "The primary of the latest view that has begun." },
-    Definition { name: "next-primary", means: "The primary of the view after that." },
-    Definition { name: "liar", means: "The lying replica with the lowest number." },
 ];
 
 /// Observes a run and checks its invariants.
@@ -95,8 +82,6 @@ pub struct PbftSpec {
 }
 
 impl Spec<Node> for PbftSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     fn new(_: &World<Node>) -> PbftSpec {
         PbftSpec {
             liars: Vec::new(),
@@ -200,7 +185,7 @@ impl Spec<Node> for PbftSpec {
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         // Once histories diverge, no reply to any client can be trusted again.
         if self.divergence.is_some() {
-            log.set_damage(1, || tr!("honest replicas have different histories").into());
+            log.set_damage(1, || phrase!("honest replicas have different histories"));
             log.set_wronged(world.roster().all('c').len() as u32);
         }
 
@@ -228,36 +213,6 @@ impl Spec<Node> for PbftSpec {
         Span(config.pause.0 + 3 * config.timeout.0 + 10 * config.latency.0)
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let served = self.serves_all_clients(world);
-        Some(match Goal::named(goal)? {
-            Goal::Served => served,
-            Goal::Answered => self.waiting_since == [None; 2],
-            Goal::Led => has_honest_primary(world),
-            Goal::Outvoted => served && self.divergence.is_none() && first_liar(world).is_some(),
-            Goal::Split => self.divergence.is_some(),
-            Goal::Level => {
-                let mut states =
-                    live_replicas(world).map(|(_, it)| (it.state.last_executed, it.state.account));
-                let first = states.next();
-                self.divergence.is_none() && states.all(|it| Some(it) == first)
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "idle-client" => world.living().find_map(|(id, lab_node)| match lab_node {
-                Node::Client(client) if !client.is_waiting => Some(id),
-                Node::Client(_) | Node::Replica(_) => None,
-            }),
-            "primary" => Some(world.config().primary(self.latest_view)),
-            "next-primary" => Some(world.config().primary(self.latest_view + 1)),
-            "liar" => first_liar(world),
-            _ => None,
-        }
-    }
-
     /// Compares a client's last accepted result with the true one.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(Node::Client(client)) = world.node(node) else { return Vec::new() };
@@ -279,14 +234,6 @@ impl Spec<Node> for PbftSpec {
         }]
     }
 
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("requests answered"), unit: "", value: self.requests_answered },
-            Metric { name: msg!("messages"), unit: "", value: world.messages_sent() },
-            Metric { name: msg!("changes of the primary"), unit: "", value: self.latest_view },
-        ]
-    }
-
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
         vec![self.message_cost_table(world)]
     }
@@ -301,10 +248,6 @@ impl Spec<Node> for PbftSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(self, name, world)
     }
 }
 
@@ -342,8 +285,8 @@ impl PbftSpec {
 
         let result = client.accepted_result;
         let why = match true_result {
-            Some(truth) => tr!("{node} believes {result}, and the truth is {truth}"),
-            None => tr!("{node} believes {result}, and the truth is nothing yet"),
+            Some(truth) => phrase!("{node} believes {result}, and the truth is {truth}"),
+            None => phrase!("{node} believes {result}, and the truth is nothing yet"),
         };
         Err(Broken { invariant: "true-results", why })
     }
@@ -393,10 +336,11 @@ impl PbftSpec {
             let votes = Rc::make_mut(&mut self.honest_votes);
             let first = *votes.entry((node, vote.view, vote.sequence)).or_insert(vote.digest);
             if first != vote.digest {
-                let why = tr!(
+                let why = phrase!(
                     "{node} says that no. {number} is {first}, and {second}",
                     number = vote.sequence,
-                    second = vote.digest
+                    first = first.to_string(),
+                    second = vote.digest.to_string()
                 );
                 return Err(Broken { invariant: "one-vote", why });
             }
@@ -429,7 +373,11 @@ impl PbftSpec {
             if first != digest {
                 self.divergence = self.divergence.or(Some((*number, other, node)));
                 // Translators: "no." is a sequence number; {first} and {digest} are requests.
-                let why = tr!("no. {number} is {first} at {other}, and {digest} at {node}");
+                let why = phrase!(
+                    "no. {number} is {first} at {other}, and {digest} at {node}",
+                    first = first.to_string(),
+                    digest = digest.to_string()
+                );
                 return Err(Broken { invariant: "one-history", why });
             }
         }
@@ -441,7 +389,7 @@ impl PbftSpec {
         if first != account {
             let first = first.balance;
             let own = account.balance;
-            let why = tr!("after no. {number} {other} has {first}, and {node} has {own}");
+            let why = phrase!("after no. {number} {other} has {first}, and {node} has {own}");
             return Err(Broken { invariant: "one-history", why });
         }
 
@@ -499,14 +447,14 @@ fn check_log_invariants(
     let config = world.config();
     let high = state.stable_checkpoint.sequence + config.water_mark_window();
     if let Some((last, _)) = state.slots.last_key_value().filter(|(last, _)| **last > high) {
-        let why = tr!("{node} keeps no. {last}, and the high water mark is {high}");
+        let why = phrase!("{node} keeps no. {last}, and the high water mark is {high}");
         return Err(Broken { invariant: "log-bounded", why });
     }
 
     let votes =
         |slot: &LogSlot| slot.prepares.has_distinct_voters() && slot.commits.has_distinct_voters();
     if let Some((number, _)) = state.slots.iter().find(|(_, slot)| !votes(slot)) {
-        let why = tr!("{node} has counted a vote twice for no. {number}");
+        let why = phrase!("{node} has counted a vote twice for no. {number}");
         return Err(Broken { invariant: "one-voice", why });
     }
     Ok(())

@@ -1,8 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{
-    Claim, Condition, Fact, Input, NodeId, Protocol, RequestLog, Time, World, claim,
-};
+use faultline_sim::{Claim, Condition, Input, NodeId, RequestLog, Time, World, claim};
 
 use crate::protocol::node::Node;
 use crate::protocol::replica::Replica;
@@ -103,25 +101,9 @@ pub fn has_connected_quorum(world: &World<Node>, test: fn(&Replica) -> bool) -> 
     voters.iter().filter(|it| heard_by(**it) >= quorum).count() >= quorum
 }
 
-fn running_replicas(world: &World<Node>, test: impl Fn(&Replica) -> bool) -> Vec<NodeId> {
+pub fn running_replicas(world: &World<Node>, test: impl Fn(&Replica) -> bool) -> Vec<NodeId> {
     live_replicas(world)
         .filter(|(id, replica)| world.condition(*id) == Some(Condition::Up) && test(replica))
         .map(|(id, _)| id)
         .collect()
-}
-
-/// Returns a fact that the conditions ask for.
-pub fn fact(spec: &PbftSpec, name: &str, world: &World<Node>) -> Option<Fact> {
-    let replicas = || world.roster().all('n').iter().copied();
-    let lies = |id: &NodeId| world.node(*id).is_some_and(Node::has_active_fault);
-    Some(match name {
-        "liars" => Fact::Nodes(replicas().filter(lies).collect()),
-        "behind" => running_replicas(world, |it| spec.is_behind(it, world)).into(),
-        "quorum" => world.config().quorum().into(),
-        "timeout" => world.config().timeout.into(),
-        "since-execution" => world.now().since(spec.last_execution_at).into(),
-        "diverged" => spec.divergence.map(|(_, one, other)| vec![one, other])?.into(),
-        "diverged-at" => spec.divergence?.0.into(),
-        _ => return None,
-    })
 }
