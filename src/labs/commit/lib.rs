@@ -52,7 +52,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "unlocked",
     promises: &[
         Promise::new("Commit at one bank only", "agreed")
@@ -74,7 +74,6 @@ pub static LAB: Lab = Lab {
             .with_min_duration(Span::from_secs(5))
             .with_actions(&["crash"]),
     ],
-    selectors: spec::SELECTORS,
     commands: message::Command::DEFINITIONS,
     faults: message::Fault::DEFINITIONS,
     targets: &[
@@ -101,6 +100,9 @@ pub static LAB: Lab = Lab {
         ("done=transfer", "{0} is told to start a transfer"),
         ("done=refuse", "{0} now votes no on every transfer"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    tempo: Some(Span::from_ms(400)),
     notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)) as Box<dyn Run>),
     ..Lab::EMPTY

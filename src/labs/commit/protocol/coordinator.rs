@@ -1,7 +1,7 @@
 //! The transfer service, which collects the votes, decides, and tells the banks.
 
 use faultline_kit::{NodeRole, fire, seeded_bug};
-use faultline_sim::{Cx, NodeId, Span, exactly, msg, tr};
+use faultline_sim::{Cx, NodeId, Span, exactly, msg, phrase};
 
 use super::message::{ABORT, BANKS, COMMIT, Command, Fault, Kind, Msg, Stance, Timer, bank_index};
 use super::node::{Durable, Node};
@@ -60,7 +60,7 @@ impl NodeRole<Node> for Coordinator {
             (_, Kind::Ask(_)) => answer(phase, from, transfer, cx),
             (Phase::Voting, Kind::No) => {
                 fire!(cx, DecideAbort, from);
-                cx.report_detection(tr!("a bank votes no").into());
+                cx.report_detection(phrase!("a bank votes no"));
                 self.announce(ABORT, cx);
             }
             (Phase::Voting, Kind::Yes)

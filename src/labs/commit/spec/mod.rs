@@ -5,27 +5,28 @@
 pub mod customers;
 pub mod explore;
 pub mod history;
+mod readings;
 pub mod state;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::orders::System;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome, Phrase,
+    Request, RequestLog, Span, Spec, Time, World, phrase,
 };
 
-use crate::protocol::bank::{TOTAL, payer};
+use crate::protocol::bank::payer;
 use crate::protocol::config::Guess;
-use crate::protocol::coordinator::Phase;
 use crate::protocol::message::{BANKS, COORDINATOR, Decision, bank_index};
 use crate::protocol::node::Node;
 use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
 use customers::{Customers, READ_DEADLINE, WAITING_MAX};
 use history::{History, Source};
-use state::{accounts, bank, coordinator, total_money};
+pub use readings::READINGS;
+use state::{accounts, bank};
 
 const TRANSFER_REQUEST: u64 = 0;
 /// A transfer may take all day. Meanwhile, its locks harm the customers' reads.
@@ -35,22 +36,6 @@ pub static INVARIANTS: &[Definition] = &[Definition {
     name: "all-or-nothing",
     means: "With two phases and no guess, no transfer commits at one bank only.",
 }];
-
-goals! {
-    Agreed: "No transfer has committed at one bank only.",
-    Balanced: "The two accounts add up to $150 at this moment.",
-    Unlocked: "No account is locked.",
-    BothLocked: "Both accounts are locked.",
-    MoneyLost: "Money has been lost for good.",
-    MoneyCreated: "Money has appeared from nowhere.",
-    VotesCounted: "The transfer service has counted the votes, and has told no bank yet.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "locked", means: "The first bank whose account is locked." },
-    Definition { name: "payer", means: "The bank that the newest transfer takes money from." },
-    Definition { name: "payee", means: "The bank that the newest transfer gives money to." },
-];
 
 #[derive(Clone, Default)]
 pub struct CommitSpec {
@@ -181,8 +166,6 @@ fn is_voting_cut(world: &World<Node>) -> bool {
 }
 
 impl Spec<Node> for CommitSpec {
-    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(400));
-
     const FIELD_TYPES: FieldTypes = &[
         (
             "phase",
@@ -218,7 +201,8 @@ impl Spec<Node> for CommitSpec {
                 if !world.config().has_three_phases && split.bank_with(Source::Guess).is_none() =>
             {
                 let bank = BANKS[usize::from(split.parts[1].outcome == Some(Decision::Commit))];
-                let why = tr!("only {bank} has committed transfer {number}", number = split.number);
+                let why =
+                    phrase!("only {bank} has committed transfer {number}", number = split.number);
                 Err(Broken { invariant: "all-or-nothing", why })
             }
             _ => Ok(()),
@@ -252,9 +236,9 @@ impl Spec<Node> for CommitSpec {
         self.customers.record(world, log);
         self.record_transfer(world, log);
         let is_total_wrong = self.history.surplus != 0;
-        log.set_damage(self.history.contradictions.max(is_total_wrong.into()), String::new);
+        log.set_damage(self.history.contradictions.max(is_total_wrong.into()), Phrase::default);
         if let Some(damage) = self.damage() {
-            log.report_damage(&damage.to_string());
+            log.report_damage(damage);
         }
         self.cannot_pay = self.cannot_pay.map(|it| it && is_voting_cut(world));
         self.report_wronged(log);
@@ -280,35 +264,6 @@ impl Spec<Node> for CommitSpec {
             || !config.has_three_phases && (config.guess == Guess::Never || config.flaw.is_some())
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let locks = accounts(world).map(|it| it.is_locked());
-        Some(match Goal::named(goal)? {
-            Goal::Agreed => self.history.last_split.is_none(),
-            Goal::Balanced => total_money(world) == TOTAL,
-            Goal::Unlocked => locks == [false; 2],
-            Goal::BothLocked => locks == [true; 2],
-            Goal::MoneyLost => self.history.surplus < 0,
-            Goal::MoneyCreated => self.history.surplus > 0,
-            Goal::VotesCounted => {
-                let is_news = !world.config().has_three_phases
-                    || self.history.latest().decision != Some(Decision::Commit);
-                is_news
-                    && coordinator(world)
-                        .is_some_and(|it| matches!(it.phase, Phase::Announcing(_, 0)))
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let payer = payer(self.history.latest().number.max(1));
-        match selector {
-            "locked" => accounts(world).iter().position(|it| it.is_locked()).map(|it| BANKS[it]),
-            "payer" => Some(BANKS[payer]),
-            "payee" => Some(BANKS[1 - payer]),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let account = accounts(world)[bank_index(node)];
         let own = account.state.outcome();
@@ -329,14 +284,6 @@ impl Spec<Node> for CommitSpec {
         (node != COORDINATOR && account.transfer > 0).then(belief).into_iter().collect()
     }
 
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("transfers committed"), unit: "", value: self.committed },
-            Metric { name: msg!("transfers aborted"), unit: "", value: self.aborted },
-            Metric { name: msg!("dollars in total"), unit: "", value: total_money(world) },
-        ]
-    }
-
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage { acts: view::suggested_actions(self, world) }
     }
@@ -351,9 +298,5 @@ impl Spec<Node> for CommitSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, self, world)
     }
 }

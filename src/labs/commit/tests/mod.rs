@@ -43,7 +43,10 @@ fn a_transfer_takes_eight_messages_or_twelve_with_three_phases() {
     for (setup, messages) in [("lab commit", 8), ("lab commit phases=3", 12)] {
         let mut run = crate::start(&setup.parse::<Script>().unwrap().setup);
         run_until(&mut run, Time(6_000_000));
-        assert_eq!((run.world().messages_sent(), run.holds("unlocked")), (messages, Some(true)));
+        assert_eq!(
+            (run.world().messages_sent(), run.as_dyn().holds("unlocked")),
+            (messages, Some(true))
+        );
         assert_eq!(run.world().roster().all('s'), BANKS);
     }
 }

@@ -1,7 +1,7 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_sim::view::DeliveryOutcome;
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, NodeId, RequestLog, World, claim};
 
 use crate::protocol::bank::{State, payer};
 use crate::protocol::config::Guess;
@@ -145,54 +145,22 @@ fn wrong_guess(transfer: &Transfer, world: &World<Node>) -> Option<Claim> {
     (!banks.is_empty()).then(|| claim!(wrong_guess, banks))
 }
 
-fn have_one_transfer(world: &World<Node>) -> bool {
+pub fn have_one_transfer(world: &World<Node>) -> bool {
     let [first, second] = accounts(world);
     first.transfer == second.transfer
 }
 
-fn never_decides_alone(world: &World<Node>) -> bool {
+pub fn never_decides_alone(world: &World<Node>) -> bool {
     !world.config().has_three_phases && world.config().guess == Guess::Never
 }
 
-fn is_decision_travelling(world: &World<Node>) -> bool {
+pub fn is_decision_travelling(world: &World<Node>) -> bool {
     world.flights().any(|(flight, msg)| {
         matches!(msg.kind, Kind::Decided(_))
             && matches!(flight.fate, DeliveryOutcome::Travelling | DeliveryOutcome::Waiting)
     })
 }
 
-fn banks_where(test: impl Fn(usize) -> bool) -> Vec<NodeId> {
+pub fn banks_where(test: impl Fn(usize) -> bool) -> Vec<NodeId> {
     (0..2).filter(|it| test(*it)).map(|it| BANKS[it]).collect()
-}
-
-pub fn fact(name: &str, spec: &CommitSpec, world: &World<Node>) -> Option<Fact> {
-    let accounts = accounts(world);
-    let transfer = spec.history.latest();
-    let split = spec.history.last_split.unwrap_or_default().outcomes();
-    let banks = |test: &dyn Fn(usize) -> bool| Fact::from(banks_where(test));
-
-    Some(match name {
-        "money" => total_money(world).into(),
-        "surplus" => spec.history.surplus.into(),
-        "three-phases" => world.config().has_three_phases.into(),
-        "one-transfer" => (accounts[0].transfer == accounts[1].transfer).into(),
-        "patient" => never_decides_alone(world).into(),
-        "decision-travels" => is_decision_travelling(world).into(),
-        "aborted" => (transfer.has(Decision::Abort) && !transfer.has(Decision::Commit)).into(),
-        "vote-timed-out" => (transfer.is_vote_failed && !transfer.is_vetoed).into(),
-        "abandoned" => transfer.is_abandoned.into(),
-        "poor" => banks(&|it| transfer.lacks_funds && it == payer(transfer.number)),
-        "locked" => banks(&|it| accounts[it].is_locked()),
-        "committed" => banks(&|it| accounts[it].state.outcome() == Some(Decision::Commit)),
-        "guessed" => banks(&|it| matches!(accounts[it].state, State::Guessed(_))),
-        "dissenters" => banks(&|it| {
-            transfer.decision.is_some() && accounts[it].state.outcome() != transfer.decision
-        }),
-        "voted-no" => banks(&|it| transfer.parts[it].vote == Some(Kind::No)),
-        "timed-out" => banks(&|it| transfer.parts[it].source == Source::Timeout),
-        "told-by-peer" => banks(&|it| transfer.parts[it].source == Source::OtherBank),
-        "split-committed" => banks(&|it| split[it] == Some(Decision::Commit)),
-        "split-aborted" => banks(&|it| split[it] == Some(Decision::Abort)),
-        _ => return None,
-    })
 }
