@@ -5,8 +5,7 @@
 //! another general received from A differs from what A itself knew. If there are at most as many liars as rounds of
 //! reports, and enough loyal generals, then all loyal generals must agree.
 
-use faultline_kit::words::comma_list;
-use faultline_sim::{Broken, NodeId, World, tr};
+use faultline_sim::{Broken, NodeId, World, phrase};
 
 use crate::protocol::battle::{BattleSettings, BattleState, COMMANDER, Order, RelayPath};
 use crate::protocol::node::General;
@@ -40,11 +39,12 @@ pub fn check_agreement_guarantee(
     let loyal: Vec<(NodeId, Order)> = loyal.filter_map(|it| Some((it.me, it.decision?))).collect();
     let describe = || {
         let decisions = loyal.iter().map(|(general, decision)| match decision {
-            Order::Attack => tr!("{general} decides to attack"),
-            Order::Retreat => tr!("{general} decides to retreat"),
+            Order::Attack => phrase!("{general} decides to attack"),
+            Order::Retreat => phrase!("{general} decides to retreat"),
         });
-        let decisions = comma_list(&decisions.collect::<Vec<_>>());
-        tr!("{decisions}; liars: {count}", count = liars.len())
+        let decisions =
+            decisions.reduce(|items, item| phrase!("{items}, {item}")).unwrap_or_default();
+        phrase!("{decisions}; liars: {count}", count = liars.len())
     };
 
     let ordered = loyal.iter().find(|(general, _)| *general == COMMANDER).map(|(_, order)| *order);

@@ -4,16 +4,16 @@
 
 pub mod faults;
 pub mod guarantee;
+mod readings;
 
 use std::rc::Rc;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Outcome, Phrase, RequestLog, Service, Span, Spec, Standing, Time, UserState, World, msg,
-    phrase,
+    Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome, Phrase, RequestLog,
+    Service, Span, Spec, Standing, Time, UserState, World, msg, phrase,
 };
 
 use crate::protocol::battle::{BattleSettings, BattleState, COMMANDER, GENERALS_MAX, Order};
@@ -23,6 +23,7 @@ use crate::protocol::rules::Rule;
 use crate::view;
 use crate::view::headlines;
 use faults::Faults;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -34,22 +35,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "loyal-obey",
         means: "Under the same conditions, all loyal generals follow the order of a loyal commander.",
     },
-];
-
-goals! {
-    Together: "In the last battle, all loyal generals acted alike, and followed the order of a loyal commander.",
-    Split: "In the last battle, a loyal general made the wrong decision.",
-    NobodyLies: "There is no traitor among the generals.",
-    TwoLie: "At least two generals lie.",
-    NoLieWorks: "Every lie was tried, and none misleads a loyal general. This result holds until the settings change \
-        or the lies are tried again.",
-    ALieWorks: "Every lie was tried, and at least one misleads a loyal general.",
-    Unmasked: "A loyal general can prove who has lied in this battle.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "traitor", means: "The lying general with the highest number." },
-    Definition { name: "misled", means: "A loyal general who made the wrong decision." },
 ];
 
 /// Observes a run and checks its invariants.
@@ -92,8 +77,6 @@ pub struct GeneralsSpec {
 }
 
 impl Spec<General> for GeneralsSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("does", FieldType::Words(&["nothing yet", "attack", "retreat"])),
         ("liar", FieldType::Nodes),
@@ -203,36 +186,6 @@ impl Spec<General> for GeneralsSpec {
         cycle + cycle
     }
 
-    fn holds(&self, goal: &str, world: &World<General>) -> Option<bool> {
-        let liars = || live_generals(world).filter(|general| !general.lies.is_empty()).count();
-        let search = |works| {
-            let search = self.lie_search.as_ref().filter(|search| !search.battles_lost.is_empty());
-            search.is_some_and(|search| search.first_successful_lie.is_some() == works)
-        };
-
-        Some(match Goal::named(goal)? {
-            Goal::Together => !self.loyal_decisions.is_empty() && self.misled().is_empty(),
-            Goal::Split => !self.misled().is_empty(),
-            Goal::NobodyLies => liars() == 0,
-            Goal::TwoLie => liars() >= 2,
-            Goal::NoLieWorks => search(false),
-            Goal::ALieWorks => search(true),
-            Goal::Unmasked => {
-                live_generals(world).any(|it| it.lies.is_empty() && it.proven_traitor.is_some())
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<General>) -> Option<NodeId> {
-        match selector {
-            "traitor" => {
-                live_generals(world).filter(|it| !it.lies.is_empty()).last().map(|it| it.me)
-            }
-            "misled" => self.misled().first().copied(),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<General>, node: NodeId) -> Vec<Belief> {
         let general = world.node(node).filter(|it| it.me != COMMANDER && it.lies.is_empty());
         let ordered =
@@ -254,13 +207,6 @@ impl Spec<General> for GeneralsSpec {
         (node.number() > world.config().generals).then_some(Standing::Outside)
     }
 
-    fn metrics(&self, world: &World<General>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("battles"), unit: "", value: self.battle_count },
-            Metric { name: msg!("messages"), unit: "", value: world.messages_sent() },
-        ]
-    }
-
     fn stage(&self, world: &World<General>) -> Stage {
         Stage { acts: view::suggested_actions(world, self) }
     }
@@ -275,10 +221,6 @@ impl Spec<General> for GeneralsSpec {
 
     fn dependents_in(&self, state: UserState, world: &World<General>) -> Option<u32> {
         Some(headlines::generals_in(state, self, world))
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<General>) -> Option<Fact> {
-        headlines::fact(self, name, arguments, world)
     }
 }
 

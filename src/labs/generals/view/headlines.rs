@@ -1,10 +1,9 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, Input, NodeId, UserState, World, claim};
+use faultline_sim::{Claim, Condition, Input, NodeId, UserState, World, claim};
 
-use super::{Outcome, State, generals_who_chose, has_missed_battle, liars, outcome, state};
+use super::{Outcome, State, generals_who_chose, liars, outcome, state};
 use crate::protocol::battle::{COMMANDER, Order};
-use crate::protocol::lies::misled_generals;
 use crate::protocol::node::General;
 use crate::spec::faults::Faults;
 use crate::spec::{GeneralsSpec, live_generals};
@@ -117,7 +116,7 @@ fn left_out(world: &World<General>, spec: &GeneralsSpec) -> Option<NodeId> {
     generals.find(|it| is_up(world, *it) && spec.absentees.contains(it))
 }
 
-fn unused_generals(world: &World<General>) -> Vec<NodeId> {
+pub fn unused_generals(world: &World<General>) -> Vec<NodeId> {
     let config = world.config();
     (config.generals + 1..=config.capacity).map(NodeId::server).collect()
 }
@@ -210,40 +209,6 @@ fn search_claim(world: &World<General>, spec: &GeneralsSpec, liars: &[NodeId]) -
 
 fn is_up(world: &World<General>, general: NodeId) -> bool {
     world.condition(general) == Some(Condition::Up)
-}
-
-/// Returns a fact that the conditions ask for.
-pub fn fact(
-    spec: &GeneralsSpec,
-    name: &str,
-    arguments: &[Fact],
-    world: &World<General>,
-) -> Option<Fact> {
-    let search = || spec.lie_search.as_ref();
-    Some(match name {
-        "chose" => {
-            let order = arguments.first()?.text()?;
-            let generals = spec.loyal_decisions.iter().filter(|(_, it)| it.as_str() == order);
-            Fact::Nodes(generals.map(|(general, _)| *general).collect())
-        }
-        "left-out" => Fact::Nodes(
-            live_generals(world)
-                .map(|it| it.me)
-                .filter(|it| spec.absentees.contains(it) || has_missed_battle(world, spec, *it))
-                .collect(),
-        ),
-        "deciding" => live_generals(world).any(General::is_waiting_for_reports).into(),
-        "battle-lost" => (!misled_generals(&spec.last_battle).is_empty()).into(),
-        "later-fault" => spec.has_later_fault(world).into(),
-        "new-settings" => spec.have_settings_changed(world).into(),
-        "lie-heard" => spec.was_lie_heard.into(),
-        "unused" => unused_generals(world).into(),
-        "heard-both-orders" => spec.conflicted_general.into(),
-        "searched-liars" => search()?.liars.clone().into(),
-        "searched-battles" => search()?.battle_count.into(),
-        "lost-battles" => search()?.battles_lost.iter().filter(|it| **it).count().into(),
-        _ => return None,
-    })
 }
 
 /// Counts the generals who are idle, or else those who wait.
