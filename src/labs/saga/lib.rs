@@ -103,7 +103,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "served",
     promises: &[
         Promise::new("Leave money missing from both accounts", "not middle")
@@ -111,7 +111,6 @@ pub static LAB: Lab = Lab {
             .with_actions(&["refuse", "refuse-undo", "drop", "delay", "spend"]),
         Promise::new("Execute a step twice", "done-once").relying_on(Assumption::DisksSurvive),
     ],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[
@@ -144,6 +143,8 @@ pub static LAB: Lab = Lab {
         ("done=set locks off", "unconfirmed money is no longer locked"),
         ("done=set tries", "the number of attempts per step is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

@@ -1,11 +1,13 @@
 //! Invariants, goals and metrics. The observer reads both banks' disks, so it can add up the money at any moment.
 
-use faultline_kit::{Definition, goals};
+mod readings;
+
+use faultline_kit::Definition;
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome, Phrase,
+    Request, RequestLog, Span, Spec, Time, World, phrase,
 };
 
 use crate::protocol::coordinator::{Journal, TransferPhase};
@@ -17,6 +19,7 @@ use crate::protocol::rules::Rule;
 use crate::protocol::step::{StepRecord, StepState};
 use crate::view::headlines;
 use crate::view::{Facts, actions};
+pub use readings::READINGS;
 
 /// Initial sum of both accounts.
 pub const TOTAL_MONEY: u64 = 150;
@@ -31,23 +34,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "When a transfer is over, either all of its steps are done, or none is.",
     },
     Definition { name: "done-once", means: "No step is executed twice for one transfer." },
-];
-
-goals! {
-    Served: "Every transfer completes or is undone, and no money is missing.",
-    Over: "No transfer is in progress.",
-    Kept: "The last transfer has completed successfully.",
-    Middle: "The two accounts do not add up to the full amount at this moment.",
-    Undoing: "Steps of a transfer are being undone.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition {
-        name: "asked",
-        means: "The service whose step the transfer service is waiting for.",
-    },
-    Definition { name: "payer", means: "The bank that the newest transfer takes money from." },
-    Definition { name: "payee", means: "The bank that the newest transfer gives money to." },
 ];
 
 /// Observer that checks the invariants and counts the outcomes of transfers.
@@ -77,8 +63,6 @@ pub struct SagaSpec {
 }
 
 impl Spec<Node> for SagaSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[(
         "state",
         FieldType::Words(&["not asked", "refused", "done", "undone", "done for good"]),
@@ -126,8 +110,9 @@ impl Spec<Node> for SagaSpec {
                     let transfer = record(world, node).transfer_number;
                     let last = &mut self.last_executed_transfer[usize::from(node.number()) - 1];
                     if *last == transfer {
-                        twice =
-                            Some(tr!("{node} has executed its step of transfer {transfer} twice"));
+                        twice = Some(phrase!(
+                            "{node} has executed its step of transfer {transfer} twice"
+                        ));
                     }
                     *last = transfer;
                 }
@@ -214,8 +199,8 @@ impl Spec<Node> for SagaSpec {
 
         log.set_damage(self.lost_money.unsigned_abs().div_ceil(TRANSFER_AMOUNT), || {
             match self.lost_money {
-                1.. => tr!("${amount} is lost", amount = self.lost_money),
-                _ => tr!("${amount} appeared from nowhere", amount = -self.lost_money),
+                1.. => phrase!("${amount} is lost", amount = self.lost_money),
+                _ => phrase!("${amount} appeared from nowhere", amount = -self.lost_money),
             }
         });
         log.set_wronged((self.lost_money != 0).into());
@@ -228,30 +213,6 @@ impl Spec<Node> for SagaSpec {
 
     fn is_damage(&self, invariant: &str) -> bool {
         invariant == "done-once"
-    }
-
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let phase = journal(world).phase;
-        Some(match Goal::named(goal)? {
-            Goal::Served => {
-                self.lost_money == 0
-                    && world.now().since(self.last_progress_at) <= transfer_deadline(world)
-            }
-            Goal::Over => phase.is_finished(),
-            Goal::Kept => phase == TransferPhase::Committed,
-            Goal::Middle => missing_money(world) != 0,
-            Goal::Undoing => phase == TransferPhase::Undoing,
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let Journal { transfer_number: transfer, phase, step_index: step } = journal(world);
-        match selector {
-            "asked" if !phase.is_finished() => Some(node_for_step(step, transfer)),
-            "payer" => Some(node_for_step(1, transfer)),
-            "payee" => Some(node_for_step(2, transfer)),
-            _ => None,
-        }
     }
 
     /// Compares the transfer service's view of the money with the actual balances.
@@ -282,22 +243,6 @@ impl Spec<Node> for SagaSpec {
         claim.or_else(|| headlines::coming_refusal(world, requests)).into_iter().collect()
     }
 
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(self, name, arguments, world)
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric {
-                name: msg!("transfers carried out"),
-                unit: "",
-                value: self.committed_transfers,
-            },
-            Metric { name: msg!("transfers taken back"), unit: "", value: self.undone_transfers },
-            Metric { name: msg!("undos that failed"), unit: "", value: self.failed_undos },
-        ]
-    }
-
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage { acts: actions::suggested(world, journal(world)) }
     }
@@ -319,7 +264,7 @@ fn transfer_deadline(world: &World<Node>) -> Span {
 fn check_finished_transfer(world: &World<Node>, journal: Journal) -> Result<(), Broken> {
     let missing = missing_money(world);
     if missing != 0 {
-        let why = tr!(
+        let why = phrase!(
             "the accounts have ${amount} instead of ${TOTAL_MONEY}",
             amount = TOTAL_MONEY as i64 - missing
         );
@@ -340,8 +285,7 @@ fn check_finished_transfer(world: &World<Node>, journal: Journal) -> Result<(), 
         return Ok(());
     }
 
-    let why = trn!(
-        done,
+    let why = phrase!([done]
         "only {done} of {all} steps of transfer {transfer} are done",
         "only {done} of {all} steps of transfer {transfer} are done",
         transfer = journal.transfer_number

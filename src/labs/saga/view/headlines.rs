@@ -1,13 +1,11 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_sim::view::DeliveryOutcome;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use super::{DEBIT, account_owner, has_refusal_fault, step_state};
 use crate::protocol::coordinator::{Journal, TransferPhase};
-use crate::protocol::message::{
-    ANNAS_BANK, BENS_BANK, COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step,
-};
+use crate::protocol::message::{COORDINATOR, STEP_COUNT, TRANSFER_AMOUNT, node_for_step};
 use crate::protocol::node::Node;
 use crate::protocol::step::StepState;
 use crate::protocol::variants::Flaw;
@@ -149,39 +147,4 @@ pub fn is_blocked(world: &World<Node>) -> bool {
 
 fn is_reachable(world: &World<Node>, service: NodeId) -> bool {
     world.reaches(COORDINATOR, service) && world.reaches(service, COORDINATOR)
-}
-
-/// Returns the facts that the conditions ask for, read from the steps' disks.
-pub fn fact(spec: &SagaSpec, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-    let node = || arguments.first()?.node();
-    let steps = |test: &dyn Fn(NodeId) -> bool| {
-        Fact::Nodes(world.roster().all('s').iter().copied().filter(|node| test(*node)).collect())
-    };
-
-    let transfer = || journal(world).transfer_number;
-    let in_state = |state| {
-        steps(&|node| {
-            let record = record(world, node);
-            (record.transfer_number, record.state) == (transfer(), state)
-        })
-    };
-
-    Some(match name {
-        "balance" => record(world, node()?).balance.into(),
-        "spent" => [ANNAS_BANK, BENS_BANK]
-            .map(|it| record(world, it).total_spent)
-            .iter()
-            .sum::<u64>()
-            .into(),
-        "done-steps" => in_state(StepState::Done),
-        "undone-steps" => in_state(StepState::Undone),
-        "refused-steps" => in_state(StepState::Refused),
-        "executed-steps" => {
-            steps(&|node| spec.last_executed_transfer[usize::from(node.number()) - 1] == transfer())
-        }
-        "retries-undo" => (!world.config().exhibits_flaw(Flaw::GivesUpUndoing)).into(),
-        "confirming" => (journal(world).phase == TransferPhase::Confirming).into(),
-        "choreography" => world.config().is_choreography().into(),
-        _ => return None,
-    })
 }
