@@ -418,7 +418,8 @@ impl RaftSpec {
 
         violation(
             EXACTLY_ONCE,
-            phrase!([has]
+            phrase!(
+                [has]
                 "{has} requests took effect on {id}, but only {should} different ones were committed",
                 "{has} requests took effect on {id}, but only {should} different ones were committed"
             ),

@@ -285,7 +285,8 @@ fn check_finished_transfer(world: &World<Node>, journal: Journal) -> Result<(), 
         return Ok(());
     }
 
-    let why = phrase!([done]
+    let why = phrase!(
+        [done]
         "only {done} of {all} steps of transfer {transfer} are done",
         "only {done} of {all} steps of transfer {transfer} are done",
         transfer = journal.transfer_number
