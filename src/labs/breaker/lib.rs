@@ -122,12 +122,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "serving",
     promises: &[Promise::new("Make the breaker reject calls to a healthy service", "not open")
         .outlasting_faults_by(Span::from_ms(500))
         .with_actions(&["slow", "failing", "capacity"])],
-    selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,
         path::REQUEST_INVALID,
@@ -186,6 +185,9 @@ pub static LAB: Lab = Lab {
         ("done=set queue", "the service's queue now has room for {1}"),
         ("done=set memory_mb", "the service now has {1} of memory"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    practice: include_str!("content/practice.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

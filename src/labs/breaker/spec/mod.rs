@@ -1,21 +1,23 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
+
+mod readings;
 
 use std::rc::Rc;
 
+use faultline_kit::Definition;
 use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::flow::{Flow, LifetimeCount};
 use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::health::HEALTHY;
 use faultline_kit::path::{self, PathNode, Rule as PathRule};
-use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::format_time;
 use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Panel, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Panel, Phrase,
+    RequestLog, Span, Spec, Time, Value, World, phrase,
 };
 
 use crate::protocol::fields;
@@ -24,6 +26,7 @@ use crate::protocol::printed::StateKind;
 use crate::protocol::retries::Outermost;
 use crate::protocol::rules::Rule;
 use crate::view::{self, Trials, headlines};
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -48,22 +51,6 @@ pub static INVARIANTS: &[Definition] = &[
     },
     path::THREADS_HOLD,
     path::QUEUE_HOLDS,
-];
-
-goals! {
-    Serving: "At least 9 of 10 requests in the last second were served.",
-    Closed: "The breaker is closed.",
-    Open: "The breaker is open.",
-    HalfOpen: "The breaker is half-open.",
-    Guarded: "The breaker is not closed while enough of the last calls failed or were slow to open it.",
-    CallersFree: "At least half of the gateway's threads are free, so callers do not pile up.",
-    NoThreadLeft: "Every thread of the gateway is busy.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "service", means: "The service." },
-    Definition { name: "gateway", means: "The gateway, which has the breaker." },
-    Definition { name: "tripped", means: "The gateway, while its breaker is not closed." },
 ];
 
 /// Number of recent outcomes used to decide whether the breaker should have opened.
@@ -102,9 +89,6 @@ pub struct BreakerSpec {
 type PathWorld = World<PathNode<BreakerGuard>>;
 
 impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
-    const CONTENT: LabContent =
-        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
-
     const FIELD_TYPES: FieldTypes =
         &[("health", HEALTH_TYPE), ("breaker", FieldType::Words(&["closed", "open", "half-open"]))];
 
@@ -171,33 +155,6 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
         world.config().call_timeout
     }
 
-    fn holds(&self, goal: &str, world: &PathWorld) -> Option<bool> {
-        let state = world.node(GATEWAY).and_then(|gateway| gateway.mech.state_kind());
-        Some(match Goal::named(goal)? {
-            Goal::Serving => self.flow.serves(world.now()),
-            Goal::Closed => state == Some(StateKind::Closed),
-            Goal::Open => state == Some(StateKind::Open),
-            Goal::HalfOpen => state == Some(StateKind::HalfOpen),
-            Goal::Guarded => state != Some(StateKind::Closed) || !self.should_open(world),
-            Goal::CallersFree => world.node(GATEWAY).is_some_and(has_half_of_threads_free),
-            Goal::NoThreadLeft => world.node(GATEWAY).is_some_and(|gateway| {
-                gateway.pools.iter().all(|pool| pool.busy >= pool.room.threads)
-            }),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &PathWorld) -> Option<NodeId> {
-        match selector {
-            "service" => Some(SERVICE),
-            "gateway" => Some(GATEWAY),
-            "tripped" => {
-                let state = world.node(GATEWAY)?.mech.state_kind()?;
-                (state != StateKind::Closed).then_some(GATEWAY)
-            }
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &PathWorld, node: NodeId) -> Vec<Belief> {
         let Some(state) = world.node(node).and_then(|node_state| node_state.mech.state_kind())
         else {
@@ -217,27 +174,6 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
             right: believes == truth,
             note,
         }]
-    }
-
-    fn metrics(&self, world: &PathWorld) -> Vec<Metric> {
-        let total = &self.flow.total;
-        let now = self.open_since.map_or(Span::ZERO, |since| world.now().since(since));
-        let mut metrics = vec![
-            Metric { name: msg!("not served"), unit: msg!("requests"), value: total.bad },
-            Metric {
-                name: msg!("time saved by failing fast"),
-                unit: "µs",
-                value: self.time_saved_us.total(),
-            },
-            Metric { name: msg!("times opened"), unit: "", value: self.times_opened },
-            Metric {
-                name: msg!("time open"),
-                unit: "µs",
-                value: (self.total_open_time + now).us(),
-            },
-        ];
-        metrics.extend(self.flow.latencies.metrics());
-        metrics
     }
 
     fn facts(view: &Viewpoint<PathNode<BreakerGuard>>) -> Option<Facts> {
@@ -268,10 +204,6 @@ impl Spec<PathNode<BreakerGuard>> for BreakerSpec {
 
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, self.flow.last_second(world.now()))
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
-        headlines::fact(name, arguments, world, self.flow.last_second(world.now()))
     }
 
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {
@@ -319,20 +251,20 @@ impl BreakerSpec {
             {
                 return violation(
                     "open-calls-nothing",
-                    tr!("a call was sent while the breaker was open").into(),
+                    phrase!("a call was sent while the breaker was open"),
                 );
             }
 
             if over && world.fired().any(is_rejection_by_open_breaker) {
                 let why =
-                    tr!("it opened at {since} for {wait}, and still rejects calls at {clock}");
+                    phrase!("it opened at {since} for {wait}, and still rejects calls at {clock}");
                 return violation("open-for-the-wait", why);
             }
             if let BreakerImpl::Corrected(Breaker { state: State::Open { since: now, .. }, .. }) =
                 &gateway.mech.breaker
                 && *now != since
             {
-                let why = tr!("it opened at {since}, and restarted its timer at {now}");
+                let why = phrase!("it opened at {since}, and restarted its timer at {now}");
                 return violation("open-for-the-wait", why);
             }
         }
@@ -340,8 +272,8 @@ impl BreakerSpec {
         let closes = before == Some(StateKind::HalfOpen) && state == StateKind::Closed;
         // The course's code closes the breaker on any success, so it is exempt from this invariant.
         if closes && results_counted < needed && !world.config().is_printed() {
-            let why = trn!(
-                needed,
+            let why = phrase!(
+                [needed]
                 "it closed after {results_counted} of {needed} probes",
                 "it closed after {results_counted} of {needed} probes"
             );
@@ -351,9 +283,11 @@ impl BreakerSpec {
         if before == Some(StateKind::Open) && state != StateKind::Open && !over {
             let why = match state {
                 StateKind::Closed => {
-                    tr!("it opened at {since} for {wait}, and is already closed at {clock}")
+                    phrase!("it opened at {since} for {wait}, and is already closed at {clock}")
                 }
-                _ => tr!("it opened at {since} for {wait}, and is already half-open at {clock}"),
+                _ => {
+                    phrase!("it opened at {since} for {wait}, and is already half-open at {clock}")
+                }
             };
             return violation("open-for-the-wait", why);
         }
@@ -454,7 +388,7 @@ impl BreakerSpec {
     }
 }
 
-fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: Phrase) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
@@ -479,8 +413,8 @@ fn check_permits(gateway: &PathNode<BreakerGuard>, permits: u32) -> Result<(), B
             if breaker.state == StateKind::HalfOpen && *probes > 1 {
                 return violation(
                     "probes-within-permits",
-                    trn!(
-                        *probes,
+                    phrase!(
+                        [*probes]
                         "{probes} probes are in progress, and the limit is 1",
                         "{probes} probes are in progress, and the limit is 1"
                     ),
@@ -491,8 +425,8 @@ fn check_permits(gateway: &PathNode<BreakerGuard>, permits: u32) -> Result<(), B
         BreakerImpl::Corrected(breaker) => {
             let State::HalfOpen(probes) = breaker.state else { return Ok(()) };
             if probes.in_flight > permits {
-                let why = trn!(
-                    probes.in_flight,
+                let why = phrase!(
+                    [probes.in_flight]
                     "{count} probes are in progress, with {permits} permits",
                     "{count} probes are in progress, with {permits} permits",
                     count = probes.in_flight
@@ -502,8 +436,8 @@ fn check_permits(gateway: &PathNode<BreakerGuard>, permits: u32) -> Result<(), B
 
             let sum = probes.free + probes.in_flight + probes.completed;
             if sum != permits {
-                let why = trn!(
-                    permits,
+                let why = phrase!(
+                    [permits]
                     "only {sum} of {permits} permits are left",
                     "only {sum} of {permits} permits are left"
                 );

@@ -437,9 +437,9 @@ fn half_opens_without_calls(mode: &str) -> bool {
     run.apply(&Input::Fault(SERVICE, "failing 100%".into())).unwrap();
     run.apply(&Input::Command(NodeId::client(1), "batch 10".into())).unwrap();
     run_for(&mut run, Span::from_ms(900));
-    assert_eq!(run.holds("open"), Some(true), "{mode}");
+    assert_eq!(run.as_dyn().holds("open"), Some(true), "{mode}");
     run_for(&mut run, Span::from_secs(1));
-    run.holds("half-open") == Some(true)
+    run.as_dyn().holds("half-open") == Some(true)
 }
 
 #[test]
@@ -482,7 +482,7 @@ fn open_duration_metric_excludes_time_spent_half_open() {
     let mut time_open = |secs| {
         run_for(&mut run, Span::from_secs(secs));
         let scene = run.scene();
-        let opened = run.holds("half-open") == Some(true);
+        let opened = run.as_dyn().holds("half-open") == Some(true);
         let time = scene.metrics.iter().find(|it| it.name == "time open").unwrap().value;
         (opened, time.div_ceil(1_000))
     };
@@ -509,7 +509,7 @@ fn gauges_show_the_thresholds_and_the_minimum_number_of_calls() {
     };
 
     // All calls failed, but the breaker stays closed because its window holds fewer than the minimum number of calls.
-    assert_eq!((gauge("Failure rate"), run.holds("closed")), ((100, 50), Some(true)));
+    assert_eq!((gauge("Failure rate"), run.as_dyn().holds("closed")), ((100, 50), Some(true)));
     assert_eq!((gauge("Calls in the window"), gauge("Slow-call rate")), ((5, 8), (0, 80)));
 }
 

@@ -7,7 +7,7 @@ use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{PathNode, flow, has_just_ended, obstacles};
 use faultline_sim::panel::Passage;
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use crate::protocol::guard::{BreakerGuard, BreakerImpl, ChangeReason, GATEWAY, SERVICE};
 use crate::protocol::printed::StateKind;
@@ -141,7 +141,7 @@ fn closed_claim(world: &PathWorld, guard: &BreakerGuard) -> Option<Claim> {
     }
 }
 
-fn consecutive_failures(guard: &BreakerGuard) -> Option<u32> {
+pub fn consecutive_failures(guard: &BreakerGuard) -> Option<u32> {
     match &guard.breaker {
         BreakerImpl::None => None,
         BreakerImpl::Corrected(breaker) => Some(breaker.window.consecutive_failures()),
@@ -153,33 +153,4 @@ fn consecutive_failures(guard: &BreakerGuard) -> Option<u32> {
 fn is_busy_in_vain(world: &PathWorld) -> bool {
     let nodes = world.node(SERVICE).zip(world.node(GATEWAY));
     nodes.is_some_and(|(service, gateway)| service.jobs.len() > 2 * gateway.calls.len())
-}
-
-/// Returns a fact that a condition in `headlines.txt` asks for.
-pub fn fact(name: &str, arguments: &[Fact], world: &PathWorld, last: Counts) -> Option<Fact> {
-    let counts = || match &world.node(GATEWAY)?.mech.breaker {
-        BreakerImpl::Corrected(breaker) => Some(breaker.window.last_rates()),
-        BreakerImpl::None | BreakerImpl::AsPrinted { .. } => None,
-    };
-
-    Some(match name {
-        "counted-calls" => counts()?.calls.into(),
-        "counted-failures" => counts()?.failed.into(),
-        "failures-in-a-row" => consecutive_failures(&world.node(GATEWAY)?.mech)?.into(),
-        "window-size" => world.config().size.into(),
-        "minimum-calls" => world.config().breaker_settings().min_calls().into(),
-        "threshold" => world.config().failure_percent.into(),
-        "patience" => world.config().user_timeout.into(),
-        "since-change" => {
-            world.clock(GATEWAY)?.since(world.node(GATEWAY)?.mech.last_change.0).into()
-        }
-        "rejected" => last.refused.into(),
-        "call-timeout" => world.config().call_timeout.into(),
-        "has-breaker" => world.config().on.into(),
-        "gateway-threads" => world.config().gateway_threads.into(),
-        "gateway-calls" => world.node(GATEWAY)?.calls.len().into(),
-        "service-calls" => world.node(SERVICE)?.jobs.len().into(),
-        "delay" => world.node(arguments.first()?.node()?)?.health.slow.into(),
-        _ => return None,
-    })
 }
