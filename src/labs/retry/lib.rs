@@ -134,12 +134,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "serving",
     promises: &[Promise::new("Start a retry storm that outlasts its cause", "serving")
         .outlasting_faults_by(Span::from_secs(3))
         .relying_on(Assumption::WithoutSettings("budget=none propagate=off"))],
-    selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,
         path::REQUEST_INVALID,
@@ -208,6 +207,9 @@ pub static LAB: Lab = Lab {
         ("done=set queue", "the database's queue now has room for {1}"),
         ("done=set memory_mb", "the database now has {1} of memory"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    practice: include_str!("content/practice.txt"),
     notes: include_str!("content/notes.md"),
     studies: STUDIES,
     start,

@@ -1,14 +1,15 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
 
 pub mod call_tree;
 pub mod give_ups;
+mod readings;
 
+use faultline_kit::Definition;
 use faultline_kit::backoff::Jitter;
 use faultline_kit::budget::{Budget, BudgetKind};
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::{self, Outcome, PathNode, Rule as PathRule};
-use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::practice::{Facts, Viewpoint};
@@ -16,8 +17,8 @@ use faultline_sim::requests::WINDOW;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldTypes, LabContent, Metric, NodeId, Panel, Phrase,
-    RequestLog, Span, Spec, Time, World, msg, phrase, tr,
+    Audience, Belief, Broken, Claim, FieldTypes, NodeId, Panel, Phrase, RequestLog, Span, Spec,
+    Time, World, phrase,
 };
 
 use crate::protocol::config::{Config, DATABASE, is_database};
@@ -27,6 +28,7 @@ use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
 use call_tree::CallTree;
 use give_ups::{GiveUp, GiveUps};
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -71,18 +73,6 @@ pub static INVARIANTS: &[Definition] = &[
     path::QUEUE_HOLDS,
 ];
 
-goals! {
-    Serving: "At least 9 of 10 requests in the last second were served.",
-    Answered: "Users have sent requests, and none of them is waiting.",
-    Quiet: "At most 1 of 10 calls in the last second was a retry.",
-    Spread: "Of the database calls in the last 20 seconds, fewer than half arrived in any one second.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "database", means: "The database." },
-    Definition { name: "retrying", means: "The first caller that is waiting before a retry." },
-];
-
 /// Width of a bucket in the arrival histogram.
 pub const ARRIVAL_BUCKET_WIDTH: Span = Span::from_ms(250);
 const ARRIVAL_BUCKET_COUNT: usize = 80;
@@ -111,9 +101,6 @@ pub struct RetrySpec {
 type RetryWorld = World<PathNode<Retrier>>;
 
 impl Spec<PathNode<Retrier>> for RetrySpec {
-    const CONTENT: LabContent =
-        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
-
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
     fn new(world: &RetryWorld) -> RetrySpec {
@@ -224,48 +211,8 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
         invariant == "done-once"
     }
 
-    fn holds(&self, goal: &str, world: &RetryWorld) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::Serving => self.flow.serves(world.now()),
-            Goal::Answered => self.flow.total.offered > 0 && self.flow.waiting() == 0,
-            Goal::Quiet => self.has_few_retries(world.now()),
-            Goal::Spread => self.are_arrivals_spread_out(world.now()),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &RetryWorld) -> Option<NodeId> {
-        match selector {
-            "database" => Some(DATABASE),
-            "retrying" => world
-                .living()
-                .find(|(_, node)| node.jobs.values().any(|job| job.note.retry_scheduled))
-                .map(|(id, _)| id),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, _: &RetryWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, _: &RetryWorld) -> Vec<Metric> {
-        let total = &self.flow.total;
-        let amplification = total.reached * 100 / total.offered.max(1);
-        let mut metrics = vec![
-            Metric { name: msg!("not served"), unit: msg!("requests"), value: total.bad },
-            Metric { name: msg!("retry amplification"), unit: "%", value: amplification },
-            Metric {
-                name: msg!("still waiting"),
-                unit: msg!("requests"),
-                value: self.flow.waiting(),
-            },
-            // The spec counts wasted work itself, because the database may not know the callers' deadlines.
-            Metric { name: msg!("wasted work"), unit: msg!("requests"), value: self.flow.late },
-        ];
-
-        metrics.push(Metric { name: msg!("calls"), unit: "", value: self.flow.called });
-        metrics.extend(self.flow.latencies.metrics());
-        metrics
     }
 
     fn facts(view: &Viewpoint<PathNode<Retrier>>) -> Option<Facts> {
@@ -302,10 +249,6 @@ impl Spec<PathNode<Retrier>> for RetrySpec {
             retries_often: !self.has_few_retries(world.now()),
         };
         headlines::claims(world, requests, &history)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &RetryWorld) -> Option<Fact> {
-        headlines::fact(name, world, &self.flow, &self.traffic, &self.give_ups)
     }
 
     fn panels(&self, world: &RetryWorld) -> Vec<Panel> {
@@ -415,7 +358,7 @@ impl RetrySpec {
 
         for entry in &node.mech.budget_events {
             if budget_copy.apply(*entry).is_none() {
-                let why = tr!(
+                let why = phrase!(
                     "{id} retries with only {count} thousandths of a token",
                     count = budget_copy.tokens()
                 );
@@ -426,27 +369,27 @@ impl RetrySpec {
     }
 }
 
-fn describe_retry(id: NodeId, outcome: Outcome) -> String {
+fn describe_retry(id: NodeId, outcome: Outcome) -> Phrase {
     match outcome {
-        Outcome::Ok => tr!("{id} retries a request that succeeded"),
-        Outcome::Degraded => tr!("{id} retries a request that got a degraded answer"),
-        Outcome::Failed => tr!("{id} retries a request that failed"),
-        Outcome::Refused => tr!("{id} retries a request that was rejected"),
-        Outcome::Expired => tr!("{id} retries a request that expired"),
-        Outcome::Invalid => tr!("{id} retries a request that was invalid"),
-        Outcome::Conflict => tr!("{id} retries a request that hit a conflict"),
-        Outcome::TimedOut => tr!("{id} retries a request that timed out"),
-        Outcome::Cancelled => tr!("{id} retries a request that was cancelled"),
+        Outcome::Ok => phrase!("{id} retries a request that succeeded"),
+        Outcome::Degraded => phrase!("{id} retries a request that got a degraded answer"),
+        Outcome::Failed => phrase!("{id} retries a request that failed"),
+        Outcome::Refused => phrase!("{id} retries a request that was rejected"),
+        Outcome::Expired => phrase!("{id} retries a request that expired"),
+        Outcome::Invalid => phrase!("{id} retries a request that was invalid"),
+        Outcome::Conflict => phrase!("{id} retries a request that hit a conflict"),
+        Outcome::TimedOut => phrase!("{id} retries a request that timed out"),
+        Outcome::Cancelled => phrase!("{id} retries a request that was cancelled"),
     }
 }
 
-fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: Phrase) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
 fn check_executed_once(database: &PathNode<Retrier>, config: &Config) -> Result<(), Broken> {
     if config.keys && database.mech.store.duplicate_executions > 0 {
-        return violation("done-once", tr!("the database executed a request twice").into());
+        return violation("done-once", phrase!("the database executed a request twice"));
     }
     Ok(())
 }
@@ -481,10 +424,10 @@ fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
 
         let hedge = world.fired().any(|rule| rule == PathRule::Own(Rule::Hedge));
         if hedge && u32::from(request.attempt) > config.attempts {
-            let why = tr!(
+            let why = phrase!(
                 "{id} makes attempt {attempt} for request {number}",
                 attempt = request.attempt,
-                number = request.key.serial()
+                number = request.key.serial().to_string()
             );
             return violation("attempts-bounded", why);
         }
@@ -492,7 +435,7 @@ fn check_calls(world: &RetryWorld, id: NodeId) -> Result<(), Broken> {
         if request.attempt > 1 && !id.is_client() && !config.each_layer {
             return violation(
                 "one-layer-retries",
-                tr!("{id} retries request {number}", number = request.key.serial()),
+                phrase!("{id} retries request {number}", number = request.key.serial().to_string()),
             );
         }
     }
@@ -517,18 +460,18 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
     } = last_decision;
 
     if retry + 2 > world.config().attempts.max(1) {
-        let why = tr!("{id} plans attempt {attempt}", attempt = retry + 2);
+        let why = phrase!("{id} plans attempt {attempt}", attempt = retry + 2);
         return violation("attempts-bounded", why);
     }
     if !world.config().keys && may_have_executed(outcome) {
         let why =
             // Translators: {retry} is a clause such as "c1 retries a request that timed out".
-            tr!("{retry}, and may have been executed", retry = describe_retry(id, outcome));
+            phrase!("{retry}, and may have been executed", retry = describe_retry(id, outcome));
         return violation("unknown-not-retried", why);
     }
 
     if limit.is_some_and(|limit| slept >= limit) {
-        let why = tr!("{id} waits for {slept} in total");
+        let why = phrase!("{id} waits for {slept} in total");
         return violation("sleeps-within-deadline", why);
     }
     if is_permanent_failure(outcome) {
@@ -540,7 +483,7 @@ fn check_retry(world: &RetryWorld, id: NodeId, node: &PathNode<Retrier>) -> Resu
     {
         return violation(
             "pushback-honoured",
-            tr!("{id} waits for {wait}, and the server asked for {retry_after}"),
+            phrase!("{id} waits for {wait}, and the server asked for {retry_after}"),
         );
     }
 
@@ -586,7 +529,7 @@ fn check_retry_delay(
 
     let most = most.max(pushback.unwrap_or(Span::ZERO));
     if wait < least || wait > most {
-        let why = tr!("{id} waits for {wait}, and the range is {least} to {most}");
+        let why = phrase!("{id} waits for {wait}, and the range is {least} to {most}");
         return violation("wait-in-its-interval", why);
     }
     Ok(())
@@ -605,7 +548,7 @@ fn check_time_limits(
         && outcome.is_good()
         && limit.is_some_and(|limit| took > limit)
     {
-        return violation("served-in-time", tr!("{id} got its answer after {took}, too late"));
+        return violation("served-in-time", phrase!("{id} got its answer after {took}, too late"));
     }
 
     let timed_out = |rule| rule == PathRule::Path(path::PathRule::TimeOut);
@@ -615,7 +558,10 @@ fn check_time_limits(
         && limit.is_none_or(|limit| took < limit)
         && !node.by_hand
     {
-        return violation("given-up-in-time", tr!("{id} abandoned a call after {took}, too early"));
+        return violation(
+            "given-up-in-time",
+            phrase!("{id} abandoned a call after {took}, too early"),
+        );
     }
     Ok(())
 }

@@ -69,7 +69,7 @@ fn run_after_outage_with(setup: &Setup, since: Span) -> RetryRun {
     let mut run = new_run(setup);
     let seed = setup.seed;
     run_for(&mut run, Span::from_secs(3));
-    assert_eq!(run.holds("serving"), Some(true), "seed {seed}: before");
+    assert_eq!(run.as_dyn().holds("serving"), Some(true), "seed {seed}: before");
     run.apply(&Input::Pause(DATABASE)).unwrap();
     run_for(&mut run, Span::from_secs(10));
     run.apply(&Input::Resume(DATABASE)).unwrap();

@@ -239,7 +239,7 @@ fn the_serving_goal_holds_between_bursts_if_every_request_succeeds() {
     run_for(&mut run, Span::from_secs(2));
     for _ in 0..1_000 {
         run_for(&mut run, Span::from_ms(2));
-        assert_eq!(run.holds("serving"), Some(true), "{}", run.now());
+        assert_eq!(run.as_dyn().holds("serving"), Some(true), "{}", run.now());
     }
 }
 

@@ -2,13 +2,13 @@
 
 use faultline_kit::budget::BudgetKind;
 use faultline_kit::detection::stage::has_backlog;
-use faultline_kit::path::flow::{self, Flow};
+use faultline_kit::path::flow;
 use faultline_kit::path::{
     Job, PathNode, carries_answers, carries_calls, has_just_ended, obstacles, stage,
 };
 use faultline_picture::requests::Traffic;
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
 use super::past_pause;
 use crate::protocol::config::DATABASE;
@@ -18,7 +18,7 @@ use crate::spec::give_ups::{GiveUp, GiveUps};
 
 type RetryWorld = World<PathNode<Retrier>>;
 
-const CLIENT: NodeId = NodeId::client(1);
+pub const CLIENT: NodeId = NodeId::client(1);
 
 /// Grace period after a deadline before a request counts as overdue.
 const DEADLINE_GRACE: Span = Span::from_ms(100);
@@ -125,13 +125,13 @@ fn failure_claim(world: &RetryWorld, history: &History) -> Option<Claim> {
 }
 
 /// Returns the average time that the links and the database take for a call of the client, if nothing has to wait.
-fn call_time(world: &RetryWorld) -> Span {
+pub fn call_time(world: &RetryWorld) -> Span {
     let config = world.config();
     let hops = 2 * (u64::from(config.layers) + 1);
     config.work_time + Span(config.latency.us() * hops)
 }
 
-fn has_recent_retry_success(world: &RetryWorld) -> bool {
+pub fn has_recent_retry_success(world: &RetryWorld) -> bool {
     world.living().any(|(id, node)| {
         let times = world.clock(id).zip(node.mech.last_retry_success);
         times.is_some_and(|(now, at)| now.since(at) <= WINDOW)
@@ -139,11 +139,11 @@ fn has_recent_retry_success(world: &RetryWorld) -> bool {
 }
 
 /// Returns the number of calls that the database can serve in a second.
-pub(super) fn database_capacity(world: &RetryWorld) -> u64 {
+pub fn database_capacity(world: &RetryWorld) -> u64 {
     faultline_kit::path::chain_capacity(world, &[DATABASE])
 }
 
-fn has_budget(world: &RetryWorld) -> bool {
+pub fn has_budget(world: &RetryWorld) -> bool {
     world.config().budget_kind != BudgetKind::None
 }
 
@@ -158,44 +158,4 @@ fn has_overdue_request(world: &RetryWorld) -> bool {
         && config.deadline > Span::ZERO
         && world.is_prompt(CLIENT)
         && client.jobs.values().any(is_overdue)
-}
-
-/// Returns a fact that a condition in `headlines.txt` asks for.
-pub fn fact(
-    name: &str,
-    world: &RetryWorld,
-    flow: &Flow,
-    traffic: &Traffic,
-    give_ups: &GiveUps,
-) -> Option<Fact> {
-    Some(match name {
-        "retry-succeeded" => has_recent_retry_success(world).into(),
-        "gave-up" => give_ups.recent(world).is_some().into(),
-        "gave-up-unsafe" => give_ups.is_recent(GiveUp::Unsafe, world).into(),
-        "gave-up-for-budget" => give_ups.is_recent(GiveUp::Budget, world).into(),
-        "gave-up-for-attempts" => give_ups.is_recent(GiveUp::Attempts, world).into(),
-        "gave-up-for-deadline" => give_ups.is_recent(GiveUp::Deadline, world).into(),
-        "as-printed" => world.config().is_printed().into(),
-        "pause-is-over" => past_pause(world).is_some().into(),
-        "attempts" => world.config().attempts.into(),
-        "call-timeout" => world.config().timeout.into(),
-        "call-time" => call_time(world).into(),
-        "deadline" => world.config().deadline.into(),
-        "all-calls" => flow.called.into(),
-        "database-calls" => flow.total.reached.into(),
-        "all-retries" => flow.again.into(),
-        "longest-wait" => {
-            let oldest = world.node(CLIENT)?.jobs.values().map(|job| job.came).min()?;
-            world.clock(CLIENT)?.since(oldest).into()
-        }
-        "abandoned-work" => {
-            let running = world.node(DATABASE)?.jobs.values().filter(|job| job.began.is_some());
-            running.filter(|job| !stage::is_awaited(world, job)).count().into()
-        }
-        "has-budget" => has_budget(world).into(),
-        "database-load" => traffic.passage(world, &nodes_in_call_order(world)).flow().into(),
-        "database-capacity" => database_capacity(world).into(),
-        "database-threads" => world.node(DATABASE)?.pools[0].room.threads.into(),
-        _ => return None,
-    })
 }
