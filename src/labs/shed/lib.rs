@@ -113,13 +113,12 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "working",
     promises: &[Promise::new("Make important requests fail", "important-served")
         .with_min_duration(Span::from_secs(2))
         .with_actions(&["set rate"])
         .with_failure_description("more than a tenth of the important requests go unserved")],
-    selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,
         path::REQUEST_INVALID,
@@ -174,6 +173,9 @@ pub static LAB: Lab = Lab {
         ("done=set threads", "the number of the service's threads is now {1}"),
         ("done=set memory_mb", "the service now has {1} of memory"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    practice: include_str!("content/practice.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

@@ -1,23 +1,26 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
+
+mod readings;
 
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::shares::{CLASSES, Shares};
 use faultline_kit::path::{self, PathNode, Rule as PathRule};
-use faultline_kit::{Definition, Setup, goals};
+use faultline_kit::{Definition, Setup};
 use faultline_picture::requests::Traffic;
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldTypes, LabContent, Metric, NodeId, Panel, Phrase,
-    RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, FieldTypes, NodeId, Panel, Phrase, RequestLog, Span, Spec,
+    Time, World, msg, phrase,
 };
 
-use crate::protocol::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
+use crate::protocol::config::{SheddingPolicy, effective_priority};
 use crate::protocol::rules::Rule;
 use crate::protocol::shedder::{AdmissionDecision, SERVICE, Shedder};
 use crate::view::{self, headlines};
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -44,19 +47,6 @@ pub static INVARIANTS: &[Definition] = &[
     Definition { name: "counted-once", means: "No request is counted twice." },
     path::THREADS_HOLD,
     path::QUEUE_HOLDS,
-];
-
-goals! {
-    Serving: "At least 9 of 10 requests in the last second were served.",
-    Working: "In the last second, at least one request was served, or none arrived.",
-    ImportantServed: "At least 9 of 10 important requests in the last second were served.",
-    Goodput: "In the last second, goodput was at least 80 % of the service's capacity, or nearly as high as \
-        the load.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "service", means: "The service." },
-    Definition { name: "overloaded", means: "The service, while requests wait for a thread." },
 ];
 
 /// Number of load buckets in the goodput curve, which extends to 2.5 times the capacity.
@@ -105,9 +95,6 @@ pub struct AvailableThreadTime {
 type ShedWorld = World<PathNode<Shedder>>;
 
 impl Spec<PathNode<Shedder>> for ShedSpec {
-    const CONTENT: LabContent =
-        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
-
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
     fn new(world: &ShedWorld) -> ShedSpec {
@@ -167,59 +154,8 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
         world.config().has_random_load().then_some(msg!("random bursts"))
     }
 
-    fn holds(&self, goal: &str, world: &ShedWorld) -> Option<bool> {
-        let now = world.now();
-        Some(match Goal::named(goal)? {
-            Goal::Serving => self.flow.serves(now),
-            Goal::Working => {
-                let last = self.flow.last_second(now);
-                last.good > 0 || last.offered == 0
-            }
-            Goal::ImportantServed => {
-                let (good, bad) = self
-                    .outcomes_by_class
-                    .last_second(now, usize::from(LOWEST_IMPORTANT_CLASS)..CLASSES);
-                bad * 10 <= good + bad
-            }
-            Goal::Goodput => {
-                let last = self.flow.last_second(now);
-                let asked = (last.good + last.bad) * 9 / 10;
-                last.good >= asked.min(capacity(world) * 4 / 5)
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &ShedWorld) -> Option<NodeId> {
-        match selector {
-            "service" => Some(SERVICE),
-            "overloaded" => {
-                let waits = !world.node(SERVICE)?.pools[0].queue.is_empty();
-                waits.then_some(SERVICE)
-            }
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, _: &ShedWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, _: &ShedWorld) -> Vec<Metric> {
-        let total = &self.flow.total;
-        let important =
-            self.outcomes_by_class.total.bad[usize::from(LOWEST_IMPORTANT_CLASS)..].iter().sum();
-        let mut metrics = vec![
-            Metric { name: msg!("served"), unit: msg!("requests"), value: total.good },
-            Metric { name: msg!("not served"), unit: msg!("requests"), value: total.bad },
-            Metric {
-                name: msg!("important and not served"),
-                unit: msg!("requests"),
-                value: important,
-            },
-            Metric { name: msg!("wasted work"), unit: msg!("requests"), value: self.flow.wasted },
-        ];
-        metrics.extend(self.flow.latencies.metrics());
-        metrics
     }
 
     fn facts(view: &Viewpoint<PathNode<Shedder>>) -> Option<Facts> {
@@ -242,10 +178,6 @@ impl Spec<PathNode<Shedder>> for ShedSpec {
 
     fn claims(&self, world: &ShedWorld, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, self.flow.last_second(world.now()), &self.traffic)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &ShedWorld) -> Option<Fact> {
-        headlines::fact(name, world, self.flow.last_second(world.now()))
     }
 
     fn panels(&self, world: &ShedWorld) -> Vec<Panel> {
@@ -275,8 +207,8 @@ impl AdmissionLog {
 
         let decision = self.check_decision(world, service);
         if config.policy.is_bounded() && in_service > config.bound.max(before) {
-            let why = trn!(
-                in_service,
+            let why = phrase!(
+                [in_service]
                 "the service has {in_service} requests, and the bound is {bound}",
                 "the service has {in_service} requests, and the bound is {bound}",
                 bound = config.bound
@@ -285,8 +217,8 @@ impl AdmissionLog {
         }
 
         if service.mech.total_requests > service.tally.arrived {
-            let why = trn!(
-                service.mech.total_requests,
+            let why = phrase!(
+                [service.mech.total_requests]
                 "{counted} requests were counted, and {arrived} arrived",
                 "{counted} requests were counted, and {arrived} arrived",
                 counted = service.mech.total_requests,
@@ -300,7 +232,7 @@ impl AdmissionLog {
             let time = self.thread_time.available;
             return violation(
                 "goodput-within-capacity",
-                tr!("requests that were served in time used {spent} of {time}"),
+                phrase!("requests that were served in time used {spent} of {time}"),
             );
         }
 
@@ -313,9 +245,9 @@ impl AdmissionLog {
             && begins
             && let Some(job) = service.jobs.values().find(late)
         {
-            let why = tr!(
+            let why = phrase!(
                 "work on request {number} started after a wait of {time}",
-                number = job.key.serial(),
+                number = job.key.serial().to_string(),
                 time = now.since(job.came)
             );
             return violation("served-fresh", why);
@@ -359,8 +291,8 @@ impl AdmissionLog {
             && in_service < config.threads.min(config.bound)
             && class != crate::protocol::printed::PYTHON_NONE_PRIORITY
         {
-            let why = trn!(
-                in_service,
+            let why = phrase!(
+                [in_service]
                 "a request of class {class} was rejected with {in_service} requests in the service",
                 "a request of class {class} was rejected with {in_service} requests in the service"
             );
@@ -385,8 +317,8 @@ impl AdmissionLog {
         {
             most = most.max(*admitted);
             if *shed <= most {
-                let why = trn!(
-                    *shed,
+                let why = phrase!(
+                    [*shed]
                     "class {class} was rejected at {shed} requests in the service, and a lower class accepted at {most}",
                     "class {class} was rejected at {shed} requests in the service, and a lower class accepted at {most}"
                 );
@@ -474,6 +406,6 @@ pub fn capacity(world: &ShedWorld) -> u64 {
     path::chain_capacity(world, world.roster().all(SERVICE.letter()))
 }
 
-fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: Phrase) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }

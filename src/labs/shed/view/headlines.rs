@@ -4,7 +4,7 @@ use faultline_kit::headline::Obstacle;
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Arrivals, PathNode, has_just_ended, obstacles, params, stage};
 use faultline_picture::requests::Traffic;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Service, Span, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, Service, Span, World, claim};
 
 use crate::protocol::config::SheddingPolicy;
 use crate::protocol::shedder::{SERVICE, Shedder};
@@ -12,7 +12,7 @@ use crate::spec::capacity;
 
 type ShedWorld = World<PathNode<Shedder>>;
 
-const CLIENT: NodeId = NodeId::client(1);
+pub const CLIENT: NodeId = NodeId::client(1);
 
 /// A request that has been open for this long is not served in time, however patient its user is.
 const LONG_WAIT: Span = Span::from_secs(5);
@@ -113,7 +113,7 @@ fn path(world: &ShedWorld) -> Vec<NodeId> {
 }
 
 /// Returns the most severe fault among those that the [`capacity`] does not account for.
-fn obstacle(world: &ShedWorld) -> Option<Obstacle> {
+pub fn obstacle(world: &ShedWorld) -> Option<Obstacle> {
     let mut all = obstacles(world, &path(world)).into_iter();
     all.find(|it| !matches!(it, Obstacle::SlowWork(_) | Obstacle::FewerThreads(_)))
 }
@@ -168,41 +168,13 @@ fn has_own_limit(world: &ShedWorld) -> bool {
 }
 
 /// Returns the number of the service's threads that work.
-fn threads(world: &ShedWorld) -> u32 {
+pub fn threads(world: &ShedWorld) -> u32 {
     world.node(SERVICE).map_or(0, |it| it.health.threads(it.pools[0].room.threads))
 }
 
 fn is_all_work_wasted(world: &ShedWorld) -> bool {
     let usage = stage::pool_usage(world, SERVICE, 0);
     usage.busy_for_nobody >= usage.threads
-}
-
-/// Returns a fact that a condition in `headlines.txt` asks for.
-pub fn fact(name: &str, world: &ShedWorld, last: Counts) -> Option<Fact> {
-    Some(match name {
-        "unobstructed" => obstacle(world).is_none().into(),
-        "delay" => world.node(SERVICE)?.health.slow.into(),
-        "rate" => world.config().rate.into(),
-        "bound" => world.config().bound.into(),
-        "patience-us" => world.config().user_timeout.us().into(),
-        "offered" => last.offered.into(),
-        "capacity" => capacity(world).into(),
-        "threads" => threads(world).into(),
-        "random-arrivals" => (world.config().arrivals == Arrivals::Poisson).into(),
-        "accepts-all" => accepts_every_call(world).into(),
-        "rejected" => last.refused.into(),
-        "unserved" => last.bad.into(),
-        "longest-wait" => {
-            let now = world.clock(CLIENT)?;
-            let waits = world.node(CLIENT)?.jobs.values().map(|job| now.since(job.came));
-            waits.max().unwrap_or(Span::ZERO).into()
-        }
-        "abandoned-work" => {
-            let running = world.node(SERVICE)?.jobs.values().filter(|job| job.began.is_some());
-            running.filter(|job| !stage::is_awaited(world, job)).count().into()
-        }
-        _ => return None,
-    })
 }
 
 /// Returns the load in calls per second: the configured rate if the users keep to it, and otherwise the measured rate.
