@@ -102,7 +102,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     // Bulkheads correctly reject most requests of a burst, so the goal `serving` (nine in ten requests served) may
     // never hold during a burst. Recovery is therefore judged by the goal `working`.
     recovers_to: "working",
@@ -111,7 +111,6 @@ pub static LAB: Lab = Lab {
         .with_actions(&["slow s1"])
         .with_failure_description("requests for B fail too, although only A is slow")
         .relying_on(Assumption::WithoutSettings("walls=shared"))],
-    selectors: spec::SELECTORS,
     commands: &[path::REQUEST, path::REQUEST_INVALID, path::BATCH, path::MEND],
     faults: &[path::SLOW, path::FAILING, path::PATTERN, path::CAPACITY, path::DROP, path::DELAY],
     targets: &[path::CLIENT_RECIPIENTS, path::SERVER_RECIPIENTS],
@@ -140,6 +139,8 @@ pub static LAB: Lab = Lab {
         ("done=set after_timeout is-free", "a timeout now frees the call's thread"),
         ("done=set after_timeout stays-busy", "a call's thread now stays busy after a timeout"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

@@ -1,19 +1,20 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
 
 pub mod outcomes;
+mod readings;
 
+use faultline_kit::Definition;
 use faultline_kit::detection::stage::has_backlog;
 use faultline_kit::path::flow::{self, Flow};
 use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::latency::{self, Latencies};
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{self, Mechanism, PathNode, Rule as PathRule};
-use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldTypes, LabContent, Metric, NodeId, Panel, Phrase,
-    RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, FieldTypes, NodeId, Panel, Phrase, RequestLog, Span, Spec,
+    Time, Value, World, phrase,
 };
 
 use crate::protocol::config::{DEPENDENCIES, Isolation};
@@ -21,6 +22,7 @@ use crate::protocol::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_ind
 use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
 use outcomes::RecentOutcomes;
+pub use readings::READINGS;
 
 /// Messages that have waited this long for a slow gateway are an error.
 const BACKLOG_AGE: Span = Span::from_ms(250);
@@ -47,19 +49,6 @@ pub static INVARIANTS: &[Definition] = &[
     path::QUEUE_HOLDS,
 ];
 
-goals! {
-    Serving: "At least 9 of 10 requests in the last second were served.",
-    Working: "In the last second, at least one request was served, or none arrived.",
-    AServed: "At least 9 of 10 requests for A in the last second were served.",
-    BServed: "At least 9 of 10 requests for B in the last second were served.",
-    CServed: "At least 9 of 10 requests for C in the last second were served.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "gateway", means: "The gateway, which calls A, B and C." },
-    Definition { name: "ailing", means: "The first node that is down, slow or failing." },
-];
-
 #[derive(Clone)]
 pub struct BulkheadSpec {
     flow: Flow,
@@ -79,8 +68,6 @@ pub struct BulkheadSpec {
 type PathWorld = World<PathNode<Bulkheads>>;
 
 impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[("health", HEALTH_TYPE)];
 
     fn new(world: &PathWorld) -> BulkheadSpec {
@@ -167,55 +154,8 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
         Span::from_secs(3)
     }
 
-    fn holds(&self, goal: &str, world: &PathWorld) -> Option<bool> {
-        let served = |index: usize| {
-            let (good, bad) = self.shares.last_second(world.now(), index..index + 1);
-            bad * 10 <= good + bad && good > 0
-        };
-        Some(match Goal::named(goal)? {
-            Goal::Serving => self.flow.serves(world.now()),
-            Goal::Working => {
-                let last = self.flow.last_second(world.now());
-                last.good > 0 || last.offered == 0
-            }
-            Goal::AServed => served(0),
-            Goal::BServed => served(1),
-            Goal::CServed => served(2),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &PathWorld) -> Option<NodeId> {
-        match selector {
-            "gateway" => Some(GATEWAY),
-            "ailing" => flow::unhealthy_node(world),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, _: &PathWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, _: &PathWorld) -> Vec<Metric> {
-        let bad = self.shares.total.bad;
-        let p99 = |name, index: usize| {
-            let value = self.latencies[index].percentile(99).unwrap_or_default().us();
-            Metric { name, unit: "µs", value }
-        };
-
-        vec![
-            Metric { name: msg!("A not served"), unit: msg!("requests"), value: bad[0] },
-            Metric { name: msg!("B not served"), unit: msg!("requests"), value: bad[1] },
-            Metric { name: msg!("C not served"), unit: msg!("requests"), value: bad[2] },
-            Metric {
-                name: msg!("most threads taken"),
-                unit: "",
-                value: self.peak_busy_threads.into(),
-            },
-            p99(msg!("A latency p99"), 0),
-            p99(msg!("B latency p99"), 1),
-            p99(msg!("C latency p99"), 2),
-        ]
     }
 
     fn node_panels(&self, world: &PathWorld, node: NodeId) -> Vec<Panel> {
@@ -233,10 +173,6 @@ impl Spec<PathNode<Bulkheads>> for BulkheadSpec {
 
     fn claims(&self, world: &PathWorld, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, &self.recent)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &PathWorld) -> Option<Fact> {
-        headlines::fact(name, arguments, world, &self.recent)
     }
 
     fn panels(&self, world: &PathWorld) -> Vec<Panel> {
@@ -294,8 +230,8 @@ impl BulkheadSpec {
             // Calls that started before the limit was lowered may still be in flight. A count above the limit is
             // therefore a violation only if the count has grown in this step.
             if count > config.pool_sizes()[index].max(before[index]) {
-                let why = trn!(
-                    count,
+                let why = phrase!(
+                    [count]
                     "{count} calls to {service} are in progress",
                     "{count} calls to {service} are in progress",
                     service = DEPENDENCY_NAMES[index]
@@ -305,8 +241,8 @@ impl BulkheadSpec {
 
             let (all, free) = gateway.mech.permits.total_and_free[index];
             if config.walls == Isolation::Semaphores && free + i64::from(count) != all {
-                let why = trn!(
-                    free,
+                let why = phrase!(
+                    [free]
                     "{free} permits for {service} are free and {count} are in use",
                     "{free} permits for {service} are free and {count} are in use",
                     service = DEPENDENCY_NAMES[index]
@@ -318,7 +254,7 @@ impl BulkheadSpec {
     }
 }
 
-fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: Phrase) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
@@ -346,7 +282,7 @@ fn check_rejection(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> Result<(
     let pool = &gateway.pools[pool_index];
     // After a capacity fault, the gateway may have a free permit but no free thread.
     if permit && pool.busy < gateway.health.threads(pool.room.threads) {
-        let why = tr!(
+        let why = phrase!(
             "a request for {service} was rejected while a thread was free for it",
             service = DEPENDENCY_NAMES[index]
         );
@@ -367,9 +303,9 @@ fn check_queue_wait_limit(world: &PathWorld, gateway: &PathNode<Bulkheads>) -> R
     match gateway.jobs.values().find(late) {
         Some(job) => violation(
             "begun-in-time",
-            tr!(
+            phrase!(
                 "work on request {number} started after a wait of {time}",
-                number = job.key.serial(),
+                number = job.key.serial().to_string(),
                 time = now.since(job.came)
             ),
         ),

@@ -76,7 +76,7 @@ fn slow_service_at_any_depth_does_not_affect_other_call_chains() {
         run_for(&mut run, Span::from_secs(2));
         run.apply(&Input::Fault(NodeId::new('s', number), "slow 10s".into())).unwrap();
         run_for(&mut run, Span::from_secs(10));
-        let served = ["a-served", "b-served"].map(|goal| run.holds(goal));
+        let served = ["a-served", "b-served"].map(|goal| run.as_dyn().holds(goal));
         assert_eq!(served, [Some(false), Some(true)], "s{number} is slow");
     }
 }

@@ -3,7 +3,7 @@
 use faultline_kit::path::stage::HANGS;
 use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls};
 use faultline_sim::requests::WINDOW;
-use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, Input, NodeId, RequestLog, World, claim};
 
 use crate::protocol::config::{DEPENDENCIES, Isolation, next_in_chain};
 use crate::protocol::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
@@ -11,7 +11,7 @@ use crate::spec::outcomes::RecentOutcomes;
 
 type PathWorld = World<PathNode<Bulkheads>>;
 
-const CLIENT: NodeId = NodeId::client(1);
+pub const CLIENT: NodeId = NodeId::client(1);
 
 pub fn claims(world: &PathWorld, requests: &RequestLog, recent: &RecentOutcomes) -> Vec<Claim> {
     // A stopped gateway outweighs any fault behind it, even before its own requests time out.
@@ -173,44 +173,4 @@ fn is_working(world: &PathWorld, caller: NodeId, callee: NodeId) -> bool {
         && world.reaches(callee, caller)
         && world.is_prompt(callee)
         && world.node(callee).is_some_and(|it| it.health.is_healthy())
-}
-
-/// Returns a fact that a condition in `headlines.txt` asks for.
-pub fn fact(
-    name: &str,
-    arguments: &[Fact],
-    world: &PathWorld,
-    recent: &RecentOutcomes,
-) -> Option<Fact> {
-    let index = || {
-        DEPENDENCY_NAMES.iter().position(|it| Some(*it) == arguments.first().and_then(Fact::text))
-    };
-    let outcomes = || index().map(|index| recent.last_second(world.now(), index));
-    let jobs_at = |node| {
-        let jobs = world.node(node)?.jobs.values();
-        let index = index()?;
-        Some(jobs.filter(move |job| usize::from(job.class.0) == index))
-    };
-
-    Some(match name {
-        "walls" => Isolation::WORDS[world.config().walls as usize].into(),
-        "gateway-threads" => world.config().total_threads().into(),
-        "limit-for" => world.config().pool_sizes()[index()?].into(),
-        "gateway-was-unreachable" => was_gateway_unreachable(world).into(),
-        "rate" => world.config().rate.into(),
-        "work-us" => world.config().work_time.us().into(),
-        "delay" => world.node(arguments.first()?.node()?)?.health.slow.into(),
-        "served-for" => outcomes()?.0.into(),
-        "unserved-for" => {
-            let now = world.clock(CLIENT)?;
-            let waiting = jobs_at(CLIENT)?.filter(|job| job.came + WINDOW <= now).count();
-            (outcomes()?.1 + waiting as u64).into()
-        }
-        "threads-for" => jobs_at(GATEWAY)?.filter(|job| job.began.is_some()).count().into(),
-        "services-for" => {
-            let services = world.roster().all('s').iter().skip(index()?).step_by(DEPENDENCIES);
-            Fact::Nodes(services.copied().collect())
-        }
-        _ => return None,
-    })
 }
