@@ -113,14 +113,13 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::path::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     // When a burst of requests exceeds the gateway's threads, rejecting many of them is correct. So the `serving` goal
     // would be too strict as a test of recovery.
     recovers_to: "working",
     promises: &[Promise::new("Keep a feature off after its service has recovered", "all-on")
         .outlasting_faults_by(Span::from_secs(1))
         .with_actions(&["slow", "failing", "capacity"])],
-    selectors: spec::SELECTORS,
     commands: &[
         path::REQUEST,
         path::REQUEST_INVALID,
@@ -161,6 +160,8 @@ pub static LAB: Lab = Lab {
         ("done=set off_ms", "a failing feature now stays off for {1}"),
         ("done=set trials", "the number of successful probes needed is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

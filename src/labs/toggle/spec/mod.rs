@@ -1,17 +1,18 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
 
+mod readings;
+
+use faultline_kit::Definition;
 use faultline_kit::path::flow::{self, Flow, LifetimeCount};
 use faultline_kit::path::health::HEALTH_TYPE;
 use faultline_kit::path::shares::Shares;
 use faultline_kit::path::{self, PathNode, Rule as PathRule};
-use faultline_kit::{Definition, goals};
 use faultline_picture::requests::Traffic;
-use faultline_sim::language::translate;
 use faultline_sim::panel::Scale;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Panel, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Panel, Phrase,
+    RequestLog, Span, Spec, Time, Value, World, phrase,
 };
 
 use crate::protocol::feature::{ALL_FEATURES, Feature};
@@ -19,11 +20,11 @@ use crate::protocol::fields;
 use crate::protocol::mechanism::Health;
 use crate::protocol::rules::Rule;
 use crate::protocol::shop::{
-    BANK, CallPurpose, GATEWAY, QUICKLY_SERVED_USERS_INDEX, REQUESTED_VALUE_INDEX,
-    SERVED_VALUE_INDEX, Shop,
+    BANK, CallPurpose, GATEWAY, REQUESTED_VALUE_INDEX, SERVED_VALUE_INDEX, Shop,
 };
 use crate::view;
 use crate::view::headlines::{self, is_available};
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -59,21 +60,6 @@ pub static INVARIANTS: &[Definition] = &[
     path::QUEUE_HOLDS,
 ];
 
-goals! {
-    Serving: "At least 9 of 10 requests in the last second were served.",
-    Working: "In the last second, at least one request was served, or none arrived.",
-    Quick: "At least 99 of 100 users in the last second were served within 300 ms.",
-    Recommends: "At least 9 of 10 pages in the last second had full recommendations.",
-    Worthwhile: "In the last second, users got at least 80 % of the full value of their pages.",
-    AllOn: "Every feature is on, unless the operator turned it off.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "gateway", means: "The gateway, which has the toggles." },
-    Definition { name: "switched-off", means: "The service of the first feature that is not on." },
-    Definition { name: "ailing", means: "The first node that is down, slow or failing." },
-];
-
 #[derive(Clone)]
 pub struct ToggleSpec {
     flow: Flow,
@@ -95,8 +81,6 @@ pub struct ToggleSpec {
 type ToggleWorld = World<PathNode<Shop>>;
 
 impl Spec<PathNode<Shop>> for ToggleSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("health", HEALTH_TYPE),
         ("recommendations", FieldType::Words(&["full", "simple"])),
@@ -158,8 +142,8 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
             if again > 0 {
                 return violation(
                     "charged-once",
-                    trn!(
-                        again,
+                    phrase!(
+                        [again]
                         "the bank made {again} extra charges",
                         "the bank made {again} extra charges"
                     ),
@@ -238,71 +222,8 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
         invariant == "charged-once"
     }
 
-    fn holds(&self, goal: &str, world: &ToggleWorld) -> Option<bool> {
-        let now = world.now();
-        Some(match Goal::named(goal)? {
-            Goal::Serving => self.flow.serves(now),
-            Goal::Working => {
-                let last = self.flow.last_second(now);
-                last.good > 0 || last.offered == 0
-            }
-            Goal::Quick => {
-                let (quick, slow) = self
-                    .user_counts
-                    .last_second(now, QUICKLY_SERVED_USERS_INDEX..QUICKLY_SERVED_USERS_INDEX + 1);
-                slow * 100 <= quick + slow
-            }
-            Goal::Recommends => {
-                let (full, simple) = self.page_counts.last_second(now, 0..1);
-                simple * 10 <= full + simple && full > 0
-            }
-            Goal::Worthwhile => {
-                let (worth, requested) = self.served_and_requested_value(world);
-                worth * 5 >= requested * 4
-            }
-            Goal::AllOn => world.node(GATEWAY).is_some_and(|node| {
-                let shop = &node.mech.gateway;
-                ALL_FEATURES
-                    .into_iter()
-                    .all(|it| !shop.enabled_by_operator[it.index()] || shop.is_on(it))
-            }),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &ToggleWorld) -> Option<NodeId> {
-        match selector {
-            "gateway" => Some(GATEWAY),
-            "switched-off" => {
-                let shop = &world.node(GATEWAY)?.mech.gateway;
-                ALL_FEATURES.into_iter().find(|feature| !shop.is_on(*feature)).map(Feature::service)
-            }
-            "ailing" => flow::unhealthy_node(world),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, _: &ToggleWorld, _: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, _: &ToggleWorld) -> Vec<Metric> {
-        let requested = self.user_counts.total.good[REQUESTED_VALUE_INDEX];
-        // A page has no value if its user has already left, so cap the value served at the value requested.
-        let worth = self.page_counts.total.good[SERVED_VALUE_INDEX].min(requested);
-        vec![
-            Metric { name: msg!("not served"), unit: msg!("requests"), value: self.flow.total.bad },
-            Metric { name: msg!("worth of 100"), unit: "", value: worth * 100 / requested.max(1) },
-            Metric {
-                name: msg!("without recommendations"),
-                unit: msg!("pages"),
-                value: self.page_counts.total.bad[Feature::Recommendations.index()],
-            },
-            Metric {
-                name: msg!("charged twice"),
-                unit: msg!("purchases"),
-                value: self.duplicate_charges.total(),
-            },
-        ]
     }
 
     fn node_panels(&self, world: &ToggleWorld, node: NodeId) -> Vec<Panel> {
@@ -327,14 +248,6 @@ impl Spec<PathNode<Shop>> for ToggleSpec {
     fn claims(&self, world: &ToggleWorld, requests: &RequestLog) -> Vec<Claim> {
         let follows_outage = self.off_since_outage.contains(&true);
         headlines::claims(world, requests, &self.causes, self.is_brownout_older, follows_outage)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &ToggleWorld) -> Option<Fact> {
-        match name {
-            "off-before-fault" => Some(headlines::off_before_fault(world, &self.causes)),
-            "since-turned-off" => Some(world.now().since(*self.turned_off_at.iter().max()?).into()),
-            _ => headlines::fact(name, arguments, world, &self.turned_off_at),
-        }
     }
 
     fn panels(&self, world: &ToggleWorld) -> Vec<Panel> {
@@ -384,7 +297,7 @@ impl ToggleSpec {
     }
 }
 
-fn violation(invariant: &'static str, why: String) -> Result<(), Broken> {
+fn violation(invariant: &'static str, why: Phrase) -> Result<(), Broken> {
     Err(Broken { invariant, why })
 }
 
@@ -395,9 +308,9 @@ fn check_calls(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broken>
         if let Some(feature) = Feature::from_service(flight.to)
             && !shop.enabled_by_operator[feature.index()]
         {
-            let why = tr!(
+            let why = phrase!(
                 "{feature} was called, although the operator has turned it off",
-                feature = translate(feature.name())
+                feature = Phrase::key(feature.name())
             );
             return violation("operators-off-wins", why);
         }
@@ -414,11 +327,11 @@ fn check_calls(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broken>
         if trials > 1 {
             return violation(
                 "one-trial-at-a-time",
-                trn!(
-                    trials,
+                phrase!(
+                    [trials]
                     "{trials} requests test {feature} at the same time",
                     "{trials} requests test {feature} at the same time",
-                    feature = translate(feature.name())
+                    feature = Phrase::key(feature.name())
                 ),
             );
         }
@@ -441,11 +354,11 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
         let failures = shop.failure_counts[feature.index()];
         let needed = config.toggle_settings().failures_needed();
         if failures < needed {
-            let why = trn!(
-                failures,
+            let why = phrase!(
+                [failures]
                 "{feature} was turned off after {failures} failures",
                 "{feature} was turned off after {failures} failures",
-                feature = translate(feature.name())
+                feature = Phrase::key(feature.name())
             );
             return violation("off-only-for-cause", why);
         }
@@ -454,8 +367,8 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
     if shop.page_errors > 0 {
         return violation(
             "fallback-used",
-            trn!(
-                shop.page_errors,
+            phrase!(
+                [shop.page_errors]
                 "{count} pages failed",
                 "{count} pages failed",
                 count = shop.page_errors
@@ -468,9 +381,9 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
         if shop.failure_counts[index] > 0 && shop.last_failure_causes[index].is_none() {
             return violation(
                 "cause-kept",
-                tr!(
+                phrase!(
                     "{feature} failed, and the error was not recorded",
-                    feature = translate(feature.name())
+                    feature = Phrase::key(feature.name())
                 ),
             );
         }
@@ -479,8 +392,8 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
     if shop.toggle_count() != ALL_FEATURES.len() {
         return violation(
             "known-features",
-            trn!(
-                shop.toggle_count(),
+            phrase!(
+                [shop.toggle_count()]
                 "there are {count} toggles",
                 "there are {count} toggles",
                 count = shop.toggle_count()
@@ -490,15 +403,13 @@ fn check_toggles(world: &ToggleWorld, node: &PathNode<Shop>) -> Result<(), Broke
 
     let dimmed = config.order.sorted_features().map(|feature| shop.toggles[feature.index()].dimmed);
     if !dimmed.is_sorted_by(|before, after| before >= after) {
-        let given: Vec<&str> = ALL_FEATURES
+        let features = ALL_FEATURES
             .into_iter()
             .filter(|feature| shop.toggles[feature.index()].dimmed)
-            .map(|feature| translate(feature.name()))
-            .collect();
-        return violation(
-            "least-loss-first",
-            tr!("turned off: {features}", features = given.join(", ")),
-        );
+            .map(|feature| Phrase::key(feature.name()))
+            .reduce(|items, item| phrase!("{items}, {item}"))
+            .unwrap_or_default();
+        return violation("least-loss-first", phrase!("turned off: {features}"));
     }
     Ok(())
 }

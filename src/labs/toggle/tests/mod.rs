@@ -99,7 +99,7 @@ fn a_feature_outage_causes_no_errors_and_the_feature_recovers() {
         run_for(&mut run, Span::from_secs(10));
         run.apply(&Input::Restart(RECOMMENDATION_SERVICE)).unwrap();
         run_for(&mut run, Span::from_secs(5));
-        assert_eq!(run.holds("recommends"), Some(true), "seed {seed}");
+        assert_eq!(run.as_dyn().holds("recommends"), Some(true), "seed {seed}");
 
         let client = run.world().node(NodeId::client(1)).unwrap();
         let quick = client.mech.counts.good[QUICKLY_SERVED_USERS_INDEX];

@@ -102,7 +102,7 @@ fn fact_after(fault: Input, name: &str) -> faultline_sim::Fact {
         run.apply(&input).unwrap();
         crate::tests::run_for(&mut *run, faultline_sim::Span::from_secs(3));
     }
-    run.fact(name, &[]).unwrap()
+    run.read(crate::LAB.reading(name).unwrap(), &[]).unwrap()
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use faultline_kit::path::{Arrivals, PathNode, carries_calls, stage};
 use faultline_kit::words::format_list;
 use faultline_sim::faults::FaultStage;
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, Time, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
 use crate::protocol::feature::{ALL_FEATURES, Feature, PAGE_FEATURES};
 use crate::protocol::shop::{BANK, GATEWAY, Shop};
@@ -23,15 +23,6 @@ pub fn faults_of(world: &ToggleWorld, service: NodeId) -> [bool; 4] {
         is_cut,
         is(Condition::Up) && !is_healthy(world, service),
     ]
-}
-
-/// Returns the services with a fault that began after their feature was turned off.
-pub fn off_before_fault(world: &ToggleWorld, causes: &Causes) -> Fact {
-    let services = ALL_FEATURES.map(Feature::service).into_iter().zip(causes);
-    let is_new = |id, then: [bool; 4]| {
-        faults_of(world, id).into_iter().zip(then).any(|it| it == (true, false))
-    };
-    Fact::Nodes(services.filter_map(|(id, then)| is_new(id, (*then)?).then_some(id)).collect())
 }
 
 pub fn claims(
@@ -170,7 +161,7 @@ pub fn is_healthy(world: &ToggleWorld, id: NodeId) -> bool {
 }
 
 /// Returns how many pages without any feature the gateway can build per second.
-fn bare_page_capacity(world: &ToggleWorld) -> u64 {
+pub fn bare_page_capacity(world: &ToggleWorld) -> u64 {
     let page_time = world.config().page_time(std::iter::empty());
     stage::pool_usage(world, GATEWAY, 0).threads * 1_000_000 / page_time.us()
 }
@@ -178,59 +169,4 @@ fn bare_page_capacity(world: &ToggleWorld) -> u64 {
 /// Lists the names of features.
 pub fn list(features: impl Iterator<Item = Feature>) -> String {
     format_list(&features.map(Feature::display_name).collect::<Vec<_>>())
-}
-
-/// Returns a fact that a condition in `headlines.txt` asks for.
-/// A set of features is given by their services.
-pub fn fact(name: &str, arguments: &[Fact], world: &ToggleWorld, off_at: &[Time]) -> Option<Fact> {
-    let gateway = world.node(GATEWAY)?;
-    let shop = &gateway.mech.gateway;
-    let services = |test: &dyn Fn(Feature) -> bool| {
-        Fact::Nodes(ALL_FEATURES.into_iter().filter(|it| test(*it)).map(Feature::service).collect())
-    };
-
-    Some(match name {
-        // The ledger's crashes, pauses and isolations of the bank, independently of `is_bank_out`.
-        "off-since-outage" => Fact::Flag(
-            world
-                .ledger()
-                .faults_from(|it| {
-                    it.stops(BANK) || it.cuts(GATEWAY, BANK) && it.cuts(BANK, GATEWAY)
-                })
-                .any(|fault| {
-                    let period = fault.introduced().time..=fault.ended.unwrap_or(world.now());
-                    let began = |it: Feature| {
-                        shop.is_off_for_threads(it) && period.contains(&off_at[it.index()])
-                    };
-                    ALL_FEATURES.into_iter().any(began)
-                }),
-        ),
-        "off" => services(&|it| !shop.is_on(it)),
-        "off-by-operator" => services(&|it| !shop.enabled_by_operator[it.index()]),
-        "off-for-threads" => services(&|it| shop.is_off_for_threads(it)),
-        "coping-gateway" => {
-            let copes = stage::pool_usage(world, GATEWAY, 0).lost > 0
-                && !ALL_FEATURES.into_iter().any(|it| shop.is_off_for_threads(it));
-            Fact::Nodes(copes.then_some(GATEWAY).into_iter().collect())
-        }
-        "with-failed-calls" => services(&|it| {
-            shop.last_failure_causes[it.index()].is_some() || shop.failure_counts[it.index()] > 0
-        }),
-        "names" => {
-            list(arguments.first()?.nodes().iter().copied().filter_map(Feature::from_service))
-                .into()
-        }
-        "rate" => world.config().rate.into(),
-        "rate-text" => stage::format_with_separators(world.config().rate).into(),
-        "bare-page-capacity" => bare_page_capacity(world).into(),
-        "since-threads-lost" => {
-            let loss = world.ledger().faults_from(|it| it.injects(GATEWAY, "capacity")).last()?;
-            world.now().since(loss.introduced().time).into()
-        }
-        "lost-threads" => {
-            let threads = world.config().gateway_threads;
-            (threads - gateway.health.threads(threads)).into()
-        }
-        _ => return None,
-    })
 }
