@@ -120,7 +120,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-well",
     promises: &[
         Promise::new("Take healthy servers out of rotation", "all-in-rotation")
@@ -128,7 +128,6 @@ pub static LAB: Lab = Lab {
             .with_actions(&["refuse"]),
         Promise::new("Serve wrong pages", "nobody-deceived"),
     ],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[
@@ -162,6 +161,8 @@ pub static LAB: Lab = Lab {
         ("done=set eject_after", "a server is now ejected after {1}"),
         ("done=set eject_ms", "an ejection now lasts {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

@@ -5,7 +5,7 @@ use crate::protocol::node::{BALANCER, Node};
 use crate::protocol::restarts::RestartBackoff;
 use crate::protocol::rules::Rule;
 use faultline_sim::world::StepKind;
-use faultline_sim::{Broken, NodeId, Span, Time, World, tr, trn};
+use faultline_sim::{Broken, NodeId, Span, Time, World, phrase};
 
 use super::ground_truth::{checker_verdicts, servers_out_of_rotation};
 use super::{HealthSpec, ServerHistory};
@@ -44,8 +44,8 @@ impl HealthSpec {
                 let needed = if verdict { up } else { down };
                 let run = history.result_streaks[probe_index];
                 if run.0 != verdict || run.1 < needed {
-                    let why = trn!(
-                        run.1,
+                    let why = phrase!(
+                        [run.1]
                         "the status of {server} changed after {count} results in a row, and the threshold is {needed}",
                         "the status of {server} changed after {count} results in a row, and the threshold is {needed}",
                         server = history.node,
@@ -102,8 +102,8 @@ impl HealthSpec {
             return Ok(());
         }
 
-        let why = trn!(
-            depth,
+        let why = phrase!(
+            [depth]
             "{caller} asked {callee} for a check that has already passed through {depth} services",
             "{caller} asked {callee} for a check that has already passed through {depth} services",
             caller = flight.from,
@@ -125,8 +125,8 @@ impl HealthSpec {
             return Ok(());
         }
 
-        let why = trn!(
-            sent,
+        let why = phrase!(
+            [sent]
             "there were {sent} alerts for {changed} changes of status",
             "there were {sent} alerts for {changed} changes of status"
         );
@@ -162,7 +162,7 @@ impl HealthSpec {
             if let Some(before) = before
                 && before.since_last_restart(clock) < before.required_wait(clock, config.backoff)
             {
-                let why = tr!(
+                let why = phrase!(
                     "{server} was restarted again after only {time}",
                     server = flight.to,
                     time = before.since_last_restart(clock)
@@ -173,7 +173,7 @@ impl HealthSpec {
             if let Some(starting) = history.starting_since.map(|since| clock.since(since))
                 && starting < config.startup_timeout()
             {
-                let why = tr!(
+                let why = phrase!(
                     "{server} was restarted {starting} after it began starting",
                     server = flight.to
                 );
@@ -182,7 +182,7 @@ impl HealthSpec {
 
             let since = world.now().since(history.last_unhealthy_at);
             if since > grace && timely {
-                let why = tr!(
+                let why = phrase!(
                     "{server} was restarted although it had been healthy for {since}",
                     server = flight.to
                 );
@@ -206,7 +206,7 @@ impl HealthSpec {
 
         old.map_or(Ok(()), |history| {
             let age = now.since(history.last_result_at);
-            let why = tr!("the last result of {server} is {age} old", server = history.node);
+            let why = phrase!("the last result of {server} is {age} old", server = history.node);
             Err(Broken { invariant: "verdict-age", why })
         })
     }
@@ -217,8 +217,8 @@ impl HealthSpec {
         let before = std::mem::replace(&mut self.in_rotation_count, inside);
         let floor = world.config().floor;
         if inside < before && inside * 100 < floor * all {
-            let why = trn!(
-                inside,
+            let why = phrase!(
+                [inside]
                 "only {inside} of {all} servers are in rotation, and the panic threshold is {floor} %",
                 "only {inside} of {all} servers are in rotation, and the panic threshold is {floor} %"
             );
@@ -251,7 +251,7 @@ impl HealthSpec {
         };
 
         self.servers.iter().find(missed).map_or(Ok(()), |history| {
-            let why = tr!(
+            let why = phrase!(
                 "{server} has not been able to answer for {limit}, and still counts as live",
                 server = history.node
             );
@@ -277,7 +277,7 @@ pub(super) fn check_no_probes_after_failure(world: &World<Node>) -> Result<(), B
     };
 
     if asked && failed {
-        let why = tr!("a check had failed, and another one was made").into();
+        let why = phrase!("a check had failed, and another one was made");
         return Err(Broken { invariant: "no-needless-checks", why });
     }
     Ok(())

@@ -1,25 +1,25 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
 
 mod checks;
 mod error;
 mod ground_truth;
+mod readings;
 
 use std::collections::VecDeque;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::panel::{Mark, Scale};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Outcome, Panel, Phrase, Request, RequestLog, Span, Spec, Standing, Time, World, msg,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome, Panel,
+    Phrase, Request, RequestLog, Span, Spec, Standing, Time, World,
 };
 
 use crate::protocol::message::{PageOutcome, Probe};
 use crate::protocol::node::{BALANCER, CLIENT, Node};
 use crate::protocol::restarts::RestartBackoff;
 use crate::protocol::rules::Rule;
-use crate::protocol::variants::Flaw;
 use crate::view;
 use crate::view::headlines::{self, DatabaseOutage};
 use checks::check_no_probes_after_failure;
@@ -29,6 +29,7 @@ use ground_truth::{
 };
 
 pub use ground_truth::ServerProblem;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -74,23 +75,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "While the checker is up, a server that cannot answer is marked as not live within the stated time, \
                 and stays marked.",
     },
-];
-
-goals! {
-    AllInRotation: "Every server gets requests.",
-    HalfServed: "At least half of the pages in the last second arrived and were right.",
-    AllServed: "At least 97 % of the pages in the last second arrived and were right.",
-    NobodyDeceived: "No page in the last second was wrong.",
-    NoRestart: "No server has been restarted so far.",
-    AskedForItself: "No check has passed through more than one service so far.",
-    AllJudgedRight: "The balancer is right about every server: a server counts as live if and only if its process works and can be reached.",
-    AllWell: "Every server works, counts as live and ready, and gets requests.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "out", means: "The first server that gets no requests." },
-    Definition { name: "not-live", means: "The first server that counts as not live." },
-    Definition { name: "not-ready", means: "The first server that counts as not ready." },
 ];
 
 /// Length of the window over which the client's recent pages are counted.
@@ -153,8 +137,6 @@ struct ServerHistory {
 }
 
 impl Spec<Node> for HealthSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("process", FieldType::Words(&["starting", "server", "zombie", "hangs"])),
         ("last page", FieldType::Words(&["none", "right", "wrong", "failed"])),
@@ -268,48 +250,6 @@ impl Spec<Node> for HealthSpec {
         Span(config.max_verdict_age().0 * config.down_after.max(config.up_after)) + RECENT_WINDOW
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let (right, sent) = self.recent_page_counts();
-        let all_in = || servers_out_of_rotation(world).is_some_and(|out| out.is_empty());
-
-        Some(match Goal::named(goal)? {
-            Goal::AllInRotation => all_in(),
-            // Allow for one page that is still in flight.
-            Goal::HalfServed => (right + 1) * 100 >= sent * 50,
-            Goal::AllServed => (right + 1) * 100 >= sent * 97,
-            Goal::NobodyDeceived => {
-                !self.recent_replies.iter().any(|(_, page)| *page == PageOutcome::Wrong)
-            }
-            Goal::NoRestart => self.restart_count == 0,
-            Goal::AskedForItself => self.max_cascade_depth <= 1,
-            Goal::AllJudgedRight => self.misjudged_server(world).is_none(),
-            Goal::AllWell => {
-                let is_healthy = self
-                    .servers
-                    .iter()
-                    .all(|history| server_problem(world, history.node).is_none());
-                let verdicts = self.servers.iter().all(|history| history.verdicts == [true; 2]);
-                is_healthy && verdicts && all_in()
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let not = |probe: Probe| {
-            self.servers
-                .iter()
-                .find(|history| !history.verdicts[probe as usize])
-                .map(|history| history.node)
-        };
-
-        match selector {
-            "out" => servers_out_of_rotation(world)?.first().copied(),
-            "not-live" => not(Probe::Liveness),
-            "not-ready" => not(Probe::Readiness),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         if node != BALANCER || world.node(node).is_none() {
             return Vec::new();
@@ -342,23 +282,6 @@ impl Spec<Node> for HealthSpec {
         servers_out_of_rotation(world)?.contains(&node).then_some(Standing::Outside)
     }
 
-    fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let right = (self.correct_pages * 1_000).checked_div(self.pages_requested).unwrap_or(1_000);
-        vec![
-            Metric { name: msg!("right of 1000 pages"), unit: "", value: right },
-            Metric { name: msg!("wrong pages"), unit: "", value: self.wrong_pages },
-            Metric { name: msg!("restarts"), unit: "", value: self.restart_count },
-            // The page shows only the first four metrics. The alert count comes last, because the stage already shows
-            // it next to the operator.
-            Metric {
-                name: msg!("others behind one check"),
-                unit: "",
-                value: self.max_cascade_depth,
-            },
-            Metric { name: msg!("alerts"), unit: "", value: self.alert_count },
-        ]
-    }
-
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage {
             acts: view::suggested_actions(
@@ -389,20 +312,6 @@ impl Spec<Node> for HealthSpec {
             has_restarted_servers: self.restart_count > self.restarts_before_outage,
         });
         headlines::claims(world, requests, &self.server_views(world), outage)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        let config = world.config();
-        Some(match name {
-            "deep-liveness" => (config.deep_live || config.has(Flaw::LivenessIsDeep)).into(),
-            "deep-readiness" => config.deep.into(),
-            "as-printed" => matches!(world.node(BALANCER), Some(Node::AsPrintedChecker(_))).into(),
-            "failing-in-rotation" => {
-                Fact::Nodes(headlines::failing_in_rotation(&self.server_views(world)))
-            }
-            "restarts-during-outage" => (self.restart_count - self.restarts_before_outage).into(),
-            _ => return None,
-        })
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {

@@ -79,7 +79,7 @@ pub fn has_deep_checks(world: &World<Node>) -> bool {
     is_printed || is_liveness_deep(world) || world.config().deep
 }
 
-fn is_liveness_deep(world: &World<Node>) -> bool {
+pub fn is_liveness_deep(world: &World<Node>) -> bool {
     world.config().deep_live || world.config().has(Flaw::LivenessIsDeep)
 }
 
