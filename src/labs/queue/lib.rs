@@ -34,7 +34,7 @@ mod tests;
 mod view;
 
 use faultline_kit::{Assumption, Lab, Promise, Recipients, Run, Running, Setup};
-use faultline_sim::{Latency, LinkSettings, Roster, World};
+use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 use protocol::{config, message, node, variants};
 
 /// The message queue lab.
@@ -50,7 +50,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "caught-up",
     promises: &[
         Promise::new("Lose a confirmed order", "nothing-lost")
@@ -60,7 +60,6 @@ pub static LAB: Lab = Lab {
             .with_failure_description("an order is shipped twice")
             .relying_on(Assumption::DisksSurvive),
     ],
-    selectors: spec::SELECTORS,
     commands: message::Command::DEFINITIONS,
     faults: message::Fault::DEFINITIONS,
     targets: &[
@@ -86,6 +85,9 @@ pub static LAB: Lab = Lab {
         ("done=set publish", "the way of publishing orders changes to “{1}”"),
         ("done=set ack", "the time of the acknowledgement changes to “{1}”"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    tempo: Some(Span::from_ms(500)),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

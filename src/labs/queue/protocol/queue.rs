@@ -1,7 +1,7 @@
 //! The queue, which keeps each message until it is acknowledged or has used up its deliveries.
 
 use faultline_kit::{NodeRole, fire};
-use faultline_sim::{Cx, NodeId, RequestTrace, Span, StepIndex, Time, exactly, tr};
+use faultline_sim::{Cx, NodeId, RequestTrace, Span, StepIndex, Time, exactly, phrase};
 
 use super::config::Ordering;
 use super::message::{Command, Fault, Letter, Msg, SHOP, Timer};
@@ -151,7 +151,7 @@ impl Queue {
             fire!(cx, SetAside, order = letter.order, limit = cx.config().deliveries);
             self.store.entries.remove(index);
             self.store.dead.push(letter);
-            let note = tr!("order {order} becomes a dead letter", order = letter.order);
+            let note = phrase!("order {order} becomes a dead letter", order = letter.order);
             match self.store.poison_fault(letter.order) {
                 Some(step) => cx.detect_fault(Some(step), note),
                 None => cx.report_detection(note),
@@ -160,7 +160,7 @@ impl Queue {
             fire!(cx, Reveal, order = letter.order, worker = lease.worker);
             self.store.entries[index].lease = None;
 
-            let note = tr!("order {order} is not acknowledged in time", order = letter.order);
+            let note = phrase!("order {order} is not acknowledged in time", order = letter.order);
             match self.store.poison_fault(letter.order) {
                 Some(step) if has_moved_on => cx.detect_fault(Some(step), note),
                 // The order was poison when it was delivered, and has been fixed since.

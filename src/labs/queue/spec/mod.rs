@@ -4,21 +4,22 @@
 //! is wrong.
 
 pub mod orders;
+mod readings;
 pub mod state;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, LabContent, Metric, NodeId, Outcome, Phrase,
-    Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, NodeId, Outcome, Phrase, Request, RequestLog, Span,
+    Spec, Time, World, phrase,
 };
 
 use crate::protocol::config::{Ack, WriteMode};
 use crate::protocol::message::{Msg, QUEUE, SHOP, WAREHOUSE, WORKERS};
 use crate::protocol::node::Node;
-use crate::protocol::worker::Phase;
 use crate::view::{self, headlines};
 use orders::{Change, DEADLINE, Orders, Status};
+pub use readings::READINGS;
 use state::{disk, job, unpublished};
 
 pub static INVARIANTS: &[Definition] = &[
@@ -32,17 +33,6 @@ pub static INVARIANTS: &[Definition] = &[
     },
 ];
 
-goals! {
-    NothingLost: "No confirmed order has been lost.",
-    NoDuplicates: "No order has been shipped twice.",
-    CaughtUp: "No order has been waiting for more than 5 s, apart from dead letters.",
-    OnTime: "No order, apart from poison orders, has been late, lost or set aside.",
-    Packing: "The worker with the newest delivery is packing.",
-}
-
-pub static SELECTORS: &[Definition] =
-    &[Definition { name: "holder", means: "The worker with the newest delivery." }];
-
 #[derive(Clone, Default)]
 pub struct QueueSpec {
     pub orders: Orders,
@@ -53,7 +43,7 @@ pub struct QueueSpec {
     lost: u64,
     duplicated: u64,
     unordered: u64,
-    has_missed_good_order: bool,
+    pub has_missed_good_order: bool,
     /// Whether the settings have allowed a loss at any time.
     has_allowed_loss: bool,
 }
@@ -118,28 +108,26 @@ impl QueueSpec {
     }
 
     /// Describes all damage so far, of which `order` is the latest.
-    fn describe_damage(&self, order: u64) -> String {
+    fn describe_damage(&self, order: u64) -> Phrase {
         match (self.lost, self.duplicated, self.unordered) {
-            (1, 0, 0) => tr!("order {order} is lost"),
-            (count, 0, 0) => trn!(count, "{count} order is lost", "{count} orders are lost"),
-            (0, 1, 0) => tr!("order {order} was shipped more than once"),
-            (0, count, 0) => trn!(
-                count,
+            (1, 0, 0) => phrase!("order {order} is lost"),
+            (count, 0, 0) => phrase!([count] "{count} order is lost", "{count} orders are lost"),
+            (0, 1, 0) => phrase!("order {order} was shipped more than once"),
+            (0, count, 0) => phrase!(
+                [count]
                 "{count} order was shipped more than once",
                 "{count} orders were shipped more than once"
             ),
-            (0, 0, 1) => tr!("parcel {order} has no order"),
+            (0, 0, 1) => phrase!("parcel {order} has no order"),
             (0, 0, count) => {
-                trn!(count, "{count} parcel has no order", "{count} parcels have no order")
+                phrase!([count] "{count} parcel has no order", "{count} parcels have no order")
             }
-            _ => tr!("the parcels do not match the orders").into(),
+            _ => phrase!("the parcels do not match the orders"),
         }
     }
 }
 
 impl Spec<Node> for QueueSpec {
-    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(500));
-
     fn new(_: &World<Node>) -> QueueSpec {
         QueueSpec::default()
     }
@@ -155,11 +143,12 @@ impl Spec<Node> for QueueSpec {
 
         self.orders.changes.iter().try_for_each(|(order, change)| match change {
             Change::Became(Status::Lost) if !self.has_allowed_loss => {
-                Err(Broken { invariant: "at-least-once", why: tr!("order {order} is lost") })
+                Err(Broken { invariant: "at-least-once", why: phrase!("order {order} is lost") })
             }
-            Change::Became(Status::Duplicated) if world.config().dedupe => {
-                Err(Broken { invariant: "at-most-once", why: tr!("order {order} has two parcels") })
-            }
+            Change::Became(Status::Duplicated) if world.config().dedupe => Err(Broken {
+                invariant: "at-most-once",
+                why: phrase!("order {order} has two parcels"),
+            }),
             _ => Ok(()),
         })
     }
@@ -234,7 +223,7 @@ impl Spec<Node> for QueueSpec {
                     log.send(Request::new(order, DEADLINE));
                     log.answer(order, Outcome::Wrong);
                 }
-                log.report_damage(&self.describe_damage(order));
+                log.report_damage(self.describe_damage(order));
             }
         }
 
@@ -253,45 +242,8 @@ impl Spec<Node> for QueueSpec {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::NothingLost => self.lost == 0,
-            Goal::NoDuplicates => self.duplicated == 0,
-            Goal::CaughtUp => {
-                !self.orders.all.iter().any(|it| it.has_waited(DEADLINE, world.now()))
-            }
-            Goal::OnTime => !self.has_missed_good_order,
-            Goal::Packing => self
-                .orders
-                .holder
-                .and_then(|it| job(world, it))
-                .is_some_and(|it| it.phase == Phase::Packing),
-        })
-    }
-
-    fn find(&self, selector: &str, _: &World<Node>) -> Option<NodeId> {
-        if selector == "holder" { self.orders.holder } else { None }
-    }
-
     fn beliefs(&self, _: &World<Node>, _: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric {
-                name: msg!("parcels"),
-                unit: "",
-                value: disk(world, WAREHOUSE).warehouse.parcels,
-            },
-            Metric { name: msg!("lost orders"), unit: "", value: self.lost },
-            Metric { name: msg!("duplicated orders"), unit: "", value: self.duplicated },
-            Metric {
-                name: msg!("dead letters"),
-                unit: "",
-                value: disk(world, QUEUE).queue.dead.len() as u64,
-            },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -304,9 +256,5 @@ impl Spec<Node> for QueueSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, arguments, &self.orders, world)
     }
 }

@@ -1,6 +1,6 @@
 //! The reference figures, the challenges' solutions, and the search.
 
-use faultline_kit::Setup;
+use faultline_kit::{Run, Setup};
 use faultline_play::analysis::search::{Plan, Search, Target};
 use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::{Fact, Step};
@@ -27,6 +27,12 @@ fn steps(lines: &str) -> Vec<Step> {
     steps
 }
 
+fn fact(run: &dyn Run, name: &str, arguments: &[Fact]) -> Option<Fact> {
+    let reading =
+        LAB.readings.iter().find(|it| it.name == name && it.parameters.len() == arguments.len());
+    run.read(reading.unwrap(), arguments)
+}
+
 /// Returns the times of an order's parcels in the first 20 s, in milliseconds.
 fn parcels(order: u64, lines: &str) -> Vec<u64> {
     let mut times = Vec::new();
@@ -34,7 +40,7 @@ fn parcels(order: u64, lines: &str) -> Vec<u64> {
         &script(&format!("{lines}; 20s stop")),
         Limits::default(),
         &mut |step, run| {
-            if run.fact("parcels", &[order.into()]) == Some(Fact::from(times.len() + 1)) {
+            if fact(run, "parcels", &[order.into()]) == Some(Fact::from(times.len() + 1)) {
                 times.push(step.time.0 / 1_000);
             }
         },
@@ -111,7 +117,7 @@ fn each_bug_loses_or_duplicates_the_third_order() {
         let witness = variant.witnesses[0].script.parse::<Script>().unwrap();
         let outcome =
             run_script(&witness.with_variant(variant.name).unwrap(), Limits::default()).unwrap();
-        let facts = ["confirmed", "parcels"].map(|name| outcome.run.fact(name, &[3_u64.into()]));
+        let facts = ["confirmed", "parcels"].map(|name| fact(&*outcome.run, name, &[3_u64.into()]));
         assert_eq!(facts, [Some(true.into()), Some(expected.into())], "{}", variant.name);
     }
 }
@@ -173,5 +179,5 @@ fn the_search_finds_every_bug_and_breaks_the_promises_only_with_a_lost_disk() {
 fn the_headline_counts_the_overdue_orders() {
     let run = play("; 3369ms crash d1; 10100ms stop").run;
     // Orders 4 and 5 are overdue, and order 3 is a dead letter.
-    assert_eq!(run.fact("overdue-orders", &[]), Some(2_u64.into()));
+    assert_eq!(fact(&*run, "overdue-orders", &[]), Some(2_u64.into()));
 }

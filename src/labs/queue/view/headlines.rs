@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, Spec, World, claim};
+use faultline_sim::{Claim, NodeId, RequestLog, Span, Spec, World, claim};
 
 use crate::protocol::config::Ordering;
 use crate::protocol::message::{Letter, QUEUE, SHOP, WAREHOUSE, WORKERS};
@@ -19,7 +19,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     if !has_failed
         && requests.damage().is_none()
         && spec.current_error(world).is_none()
-        && spec.holds("on-time", world) == Some(true)
+        && !spec.has_missed_good_order
         && queue.dead.is_empty()
         && queue.next_poison.is_none()
     {
@@ -99,7 +99,7 @@ pub fn claims(spec: &QueueSpec, world: &World<Node>, requests: &RequestLog) -> V
     claims
 }
 
-fn skips_numbers(orders: &Orders) -> bool {
+pub fn skips_numbers(orders: &Orders) -> bool {
     orders.all.windows(2).rev().take(ORDERS_SHOWN - 1).any(|it| it[0].number + 1 < it[1].number)
 }
 
@@ -140,34 +140,4 @@ fn damage(it: &Order) -> Claim {
         (2, _, Some(again)) => claim!(slow_not_dead, order, worker = again.from),
         (parcels, ..) => claim!(duplicated, order, parcels),
     }
-}
-
-/// Returns a fact about the order whose number is the first argument.
-pub fn fact(name: &str, arguments: &[Fact], orders: &Orders, world: &World<Node>) -> Option<Fact> {
-    let number = arguments.first().and_then(Fact::number).unwrap_or_default() as u64;
-    let order = orders.get(number).copied().unwrap_or_default();
-    let queue = &disk(world, QUEUE).queue;
-    let entries = queue.entries.iter().filter(|it| it.letter.order == number);
-
-    Some(match name {
-        "skips-numbers" => skips_numbers(orders).into(),
-        "overdue-orders" => {
-            orders.all.iter().filter(|it| it.has_waited(DEADLINE, world.now())).count().into()
-        }
-        "strict" => (world.config().ordering == Ordering::Strict).into(),
-        "oldest" => queue.entries.first().map_or(0, |it| it.letter.order).into(),
-        "queued" => (entries.count() > 0).into(),
-        "hidden-for" => entries.filter_map(|it| Some(it.lease?.worker)).collect::<Vec<_>>().into(),
-        "dead" => queue.dead.iter().any(|it| it.order == number).into(),
-        "poison" => queue.poison_fault(number).is_some().into(),
-        "confirmed" => order.confirmed_at.is_some().into(),
-        "late" => (order.status == Status::Late).into(),
-        "parcels" => order.parcels.into(),
-        "packers" => order.packers.into_iter().flatten().collect::<Vec<_>>().into(),
-        "deduplicated" => order.is_deduplicated.into(),
-        "forgotten-by" => order.forgotten_by.into(),
-        "timed-out" => order.redelivery.map(|it| it.from).into(),
-        "was-slow" => order.redelivery.is_some_and(|it| it.was_slow).into(),
-        _ => return None,
-    })
 }
