@@ -57,12 +57,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "survivors-serve",
     promises: &[Promise::new("Harm a bystander", "bystanders-unharmed")
         .with_failure_description("a customer of an untouched server gets no answer")
         .with_actions(&["crash", "hot", "poison"])],
-    selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     faults: node::Fault::DEFINITIONS,
     targets: &[Recipients::node(node::ROUTER, &["hot", "poison", "block", "mend"])],
@@ -85,6 +84,9 @@ pub static LAB: Lab = Lab {
         ("done=set missed_rounds", "the number of missed rounds before a failover is now {1}"),
         ("done=set servers", "the number of servers in use is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    tempo: Some(Span::from_ms(500)),
     notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)) as Box<dyn Run>),
     ..Lab::EMPTY

@@ -2,17 +2,17 @@
 //!
 //! A customer waits after 250 ms, or as soon as none of its servers runs.
 
+mod readings;
 pub mod requests;
 
 use std::rc::Rc;
 
-use faultline_kit::{Definition, goals};
-use faultline_sim::language::translate;
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, Input, LabContent, Metric, NodeId, Phrase, RequestLog,
-    Service, Span, Spec, Time, UserState, World, msg, phrase, tr,
+    Belief, Broken, Claim, Condition, Input, NodeId, Phrase, RequestLog, Service, Span, Spec, Time,
+    UserState, World, msg, phrase,
 };
 
 use crate::protocol::customers::{CUSTOMERS, Customers};
@@ -23,6 +23,7 @@ use crate::protocol::placement::{
 use crate::protocol::router::Router;
 use crate::protocol::server::{State, Workload};
 use crate::view::{self, headlines};
+pub use readings::READINGS;
 use requests::Requests;
 
 pub static INVARIANTS: &[Definition] = &[
@@ -40,18 +41,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "With modulo or a ring, every customer has a server while any server is trusted.",
     },
 ];
-
-goals! {
-    AllServed: "No customer has been waiting for a second or more.",
-    BystandersUnharmed: "No bystander has been harmed. A bystander has an original server without an injected fault or a hot or poisonous customer.",
-    AllDown: "All eight servers are down.",
-    SurvivorsServe: "Every customer that is assigned to a running server is served.",
-    FewHarmed: "At most 20 customers have been harmed so far.",
-    NoCascade: "No server is down because of overload or poison.",
-}
-
-pub static SELECTORS: &[Definition] =
-    &[Definition { name: "busiest", means: "The running server that gets the most requests." }];
 
 /// How long a batch counts as its server's current load.
 const LOAD_LIFETIME: Span = Span::from_ms(250);
@@ -109,13 +98,13 @@ fn applies_to(scheme: Scheme, property: &str) -> bool {
 fn check_routes(
     Routes { scheme, live, first, original, current, moved, .. }: &Routes,
 ) -> Result<(), Broken> {
-    let check = |invariant, label: &str, is_wrong: &dyn Fn(usize) -> bool| {
+    let check = |invariant, label: &'static str, is_wrong: &dyn Fn(usize) -> bool| {
         let count = applies_to(*scheme, invariant)
             .then(|| (0..CUSTOMERS).filter(|it| is_wrong(*it)).count());
         match count {
             Some(count @ 1..) => Err(Broken {
                 invariant,
-                why: tr!("{label}: {value}", label = translate(label), value = count),
+                why: phrase!("{label}: {value}", label = Phrase::key(label), value = count),
             }),
             _ => Ok(()),
         }
@@ -187,8 +176,6 @@ impl ShardsSpec {
 }
 
 impl Spec<Node> for ShardsSpec {
-    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(500));
-
     fn new(world: &World<Node>) -> ShardsSpec {
         let cluster = world.config().cluster();
         let routes =
@@ -282,28 +269,6 @@ impl Spec<Node> for ShardsSpec {
         applies_to(world.config().scheme(), claim)
     }
 
-    fn holds(&self, goal: &str, _: &World<Node>) -> Option<bool> {
-        let harmed = self.requests.harmed;
-        Some(match Goal::named(goal)? {
-            Goal::AllServed => harmed.is_empty(),
-            Goal::BystandersUnharmed => !self.has_harmed_bystander,
-            Goal::AllDown => self.down == ALL_SERVERS,
-            Goal::SurvivorsServe => {
-                self.down == ALL_SERVERS
-                    || harmed.iter().all(|it| self.routes.current[it] & !self.down == 0)
-            }
-            Goal::FewHarmed => self.requests.ever_harmed.len() <= 20,
-            Goal::NoCascade => {
-                !self.states.iter().any(|it| matches!(it, State::Exhausted | State::Poisoned))
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let workloads = (selector == "busiest").then(|| workloads(world))?;
-        members(!self.down).max_by_key(|server| workloads[*server].requests).map(server_id)
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(router) = router(world) else { return Vec::new() };
         if node != ROUTER {
@@ -320,16 +285,6 @@ impl Spec<Node> for ShardsSpec {
         }]
     }
 
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        let metric = |name, unit, value: u32| Metric { name, unit, value: value.into() };
-        vec![
-            metric(msg!("customers harmed"), "", self.requests.ever_harmed.len()),
-            metric(msg!("customers moved"), "", self.routes.moved.len()),
-            metric(msg!("highest load"), msg!("requests"), self.peak_load),
-            metric(msg!("servers down"), "", self.down.count_ones()),
-        ]
-    }
-
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage { acts: view::suggested_actions(world, self.down) }
     }
@@ -344,10 +299,6 @@ impl Spec<Node> for ShardsSpec {
 
     fn dependents_in(&self, state: UserState, world: &World<Node>) -> Option<u32> {
         (state == UserState::Waiting).then(|| self.waiting(world).len())
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, self, world)
     }
 }
 

@@ -142,7 +142,10 @@ fn only_two_pairs_of_crashes_take_down_the_default_ring() {
 #[test]
 fn one_fault_harms_no_bystander_of_shuffled_pairs() {
     for fault in (1..=SERVERS).map(|it| [crash(it)]).chain(["hot", "poison"].map(customer)) {
-        assert_eq!(after("placement=shuffle", &fault).run.holds("bystanders-unharmed"), Some(true));
+        assert_eq!(
+            after("placement=shuffle", &fault).run.as_dyn().holds("bystanders-unharmed"),
+            Some(true)
+        );
     }
 }
 

@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use crate::protocol::customers::Customers;
 use crate::protocol::node::{Node, ROUTER, server_id};
@@ -9,7 +9,7 @@ use crate::protocol::server::State;
 use crate::spec::router;
 use crate::spec::{ShardsSpec, connected_servers, workloads};
 
-fn ids(servers: Servers) -> Vec<NodeId> {
+pub fn ids(servers: Servers) -> Vec<NodeId> {
     members(servers).map(server_id).collect()
 }
 
@@ -135,7 +135,7 @@ pub fn claims(spec: &ShardsSpec, world: &World<Node>, requests: &RequestLog) -> 
 }
 
 /// Returns the servers whose latest batch would have been within capacity without the only hot customer.
-fn hot_servers(hot: Customers, world: &World<Node>) -> Servers {
+pub fn hot_servers(hot: Customers, world: &World<Node>) -> Servers {
     let batches = workloads(world).map(|it| it.customers);
     let capacity = world.config().capacity;
     servers_where(|it| {
@@ -143,12 +143,12 @@ fn hot_servers(hot: Customers, world: &World<Node>) -> Servers {
     })
 }
 
-fn lagging_servers(world: &World<Node>) -> Servers {
+pub fn lagging_servers(world: &World<Node>) -> Servers {
     servers_where(|it| world.reaches(ROUTER, server_id(it)) && !world.is_prompt(server_id(it)))
 }
 
 /// Returns the slow servers that are sent more than their capacity, but may still work on smaller batches.
-fn swamped(world: &World<Node>) -> Servers {
+pub fn swamped(world: &World<Node>) -> Servers {
     let Some(router) = router(world) else { return 0 };
     if !world.is_prompt(ROUTER) {
         return 0;
@@ -157,7 +157,7 @@ fn swamped(world: &World<Node>) -> Servers {
     lagging_servers(world) & servers_where(|it| offered(it) > world.config().capacity)
 }
 
-fn lacking_data(world: &World<Node>) -> Servers {
+pub fn lacking_data(world: &World<Node>) -> Servers {
     let lacks = |node: &Node| matches!(node, Node::Server(it) if !it.unloaded().is_empty());
     servers_where(|it| world.node(server_id(it)).is_some_and(lacks))
 }
@@ -193,20 +193,4 @@ fn collapse_claim(poisoned: u32, exhausted: u32) -> Option<Claim> {
         (0, count) => Some(claim!(all_exhausted, count)),
         _ => Some(claim!(all_crashed, poisoned, exhausted)),
     }
-}
-
-pub fn fact(name: &str, spec: &ShardsSpec, world: &World<Node>) -> Option<Fact> {
-    let router = router(world)?;
-    Some(match name {
-        "one-point-ring" => (router.routes.scheme == Scheme::Ring { points: 1 }).into(),
-        "in-use" => ids(router.routes.live).into(),
-        "hot-servers" => ids(hot_servers(router.hot, world)).into(),
-        "once-hot-servers" => ids(hot_servers(spec.ever_hot, world)).into(),
-        "lagging" => ids(lagging_servers(world)).into(),
-        "swamped" => ids(swamped(world)).into(),
-        "lacking-data" => ids(lacking_data(world)).into(),
-        "sharded" => router.routes.scheme.shard_size().is_some().into(),
-        "poisoned-shard" => ids(router.routes.original_servers(router.poisonous)).into(),
-        _ => return None,
-    })
 }
