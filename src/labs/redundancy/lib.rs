@@ -94,7 +94,7 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-served",
     promises: &[
         Promise::new("Bring all servers down", "not all-down")
@@ -104,7 +104,6 @@ pub static LAB: Lab = Lab {
         Promise::new("Make two servers act as the primary", "not two-primaries")
             .with_min_duration(Span::from_secs(1)),
     ],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('s', &["mend", "half-speed"])],
@@ -124,6 +123,8 @@ pub static LAB: Lab = Lab {
         ("done=set vote on", "the storage now has a vote"),
         ("done=set vote off", "the storage no longer has a vote"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

@@ -1,15 +1,16 @@
-//! Invariants, goals and metrics. The invariants check that load is shared equally and that primaries do not overwrite
+//! The observer of a run. Its invariants check that load is shared equally and that primaries do not overwrite
 //! each other.
 
+mod readings;
 pub mod traffic;
 
 use std::collections::VecDeque;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Phrase, Request,
+    RequestLog, Span, Spec, Time, World, phrase,
 };
 
 use crate::protocol::balancer::Balancer;
@@ -18,9 +19,10 @@ use crate::protocol::node::{BALANCER, Node, STORAGE, USERS};
 use crate::protocol::pair_member::PairMember;
 use crate::protocol::rules::Rule;
 use crate::protocol::storage::Storage;
-use crate::protocol::users::{REQUEST_TIMEOUT, RequestCounts, Users};
+use crate::protocol::users::{REQUEST_TIMEOUT, Users};
 use crate::protocol::worker::Worker;
 use crate::view::{self, headlines};
+pub use readings::READINGS;
 use traffic::Traffic;
 
 pub static INVARIANTS: &[Definition] = &[
@@ -40,30 +42,6 @@ pub static INVARIANTS: &[Definition] = &[
     Definition {
         name: "confirmed-is-stored",
         means: "In active-passive, a request is confirmed only after the storage has its record.",
-    },
-];
-
-goals! {
-    AllServed: "Each request of the last second was answered in time.",
-    OneMayFail: "Any one server could fail now, and the others could do its work.",
-    Overloaded: "A server is overloaded: its queue is growing, or it has run out of memory.",
-    WellUsed: "If one server failed, the others would run at 90 % of their capacity or more.",
-    AllDown: "No server is working: all are down or restarting, or none is primary.",
-    TwoPrimaries: "Both servers of a pair believe that they are primary.",
-    NothingLost: "No record that was stored has been overwritten.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "primary", means: "The server of a pair with the newest epoch." },
-    Definition {
-        name: "old-primary",
-        means: "The replaced server that still believes it is \
-                                              primary.",
-    },
-    Definition { name: "standby", means: "The server of a pair that is not primary." },
-    Definition {
-        name: "starting",
-        means: "A server that has run out of memory and is restarting.",
     },
 ];
 
@@ -103,8 +81,6 @@ fn push_bounded<T>(history: &mut VecDeque<T>, new: T) {
 }
 
 impl Spec<Node> for RedundancySpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[("refused", FieldType::Nodes)];
 
     fn new(_: &World<Node>) -> RedundancySpec {
@@ -191,8 +167,8 @@ impl Spec<Node> for RedundancySpec {
 
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         log.set_damage(self.overwritten_requests, || {
-            trn!(
-                self.overwritten_requests,
+            phrase!(
+                [self.overwritten_requests]
                 "{count} confirmed requests were overwritten",
                 "{count} confirmed requests were overwritten",
                 count = self.overwritten_requests
@@ -224,43 +200,6 @@ impl Spec<Node> for RedundancySpec {
         Span::from_secs(8) + world.config().failover_timeout()
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::AllServed => {
-                let RequestCounts { total: all, failed } = recent_request_counts(world);
-                all > 0 && failed == 0
-            }
-            Goal::OneMayFail => tolerates_one_failure(world),
-            Goal::Overloaded => {
-                workers(world).any(|(_, worker)| worker.is_restarting || worker.is_falling_behind)
-            }
-            Goal::WellUsed => {
-                let remaining = capacity_after_one_failure(world);
-                remaining > 0 && world.config().rate * 10 >= remaining * 9
-            }
-            Goal::AllDown => {
-                primaries(world).count() == 0
-                    && workers(world).all(|(_, worker)| worker.is_restarting)
-            }
-            Goal::TwoPrimaries => primaries(world).count() == 2,
-            Goal::NothingLost => self.overwritten_requests == 0,
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let by_epoch = |(_, member): &(NodeId, &PairMember)| member.epoch;
-        let found = match selector {
-            "primary" => primaries(world).max_by_key(by_epoch)?.0,
-            "old-primary" if primaries(world).count() == 2 => {
-                primaries(world).min_by_key(by_epoch)?.0
-            }
-            "standby" => pair_members(world).find(|(_, member)| !member.is_primary)?.0,
-            "starting" => workers(world).find(|(_, worker)| worker.is_restarting)?.0,
-            _ => return None,
-        };
-        Some(found)
-    }
-
     /// Compares an active-passive server's belief about its role with its true role.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some((_, member)) = pair_members(world).find(|(id, _)| *id == node) else {
@@ -268,7 +207,7 @@ impl Spec<Node> for RedundancySpec {
         };
 
         let role = |is_primary| if is_primary { "primary" } else { "standby" };
-        let is_primary = self.find("primary", world) == Some(node);
+        let is_primary = newest_primary(world) == Some(node);
         vec![Belief {
             about: "its role",
             believes: role(member.is_primary).into(),
@@ -297,28 +236,6 @@ impl Spec<Node> for RedundancySpec {
         claim.or_else(|| headlines::out_of_memory_claim(world, requests)).into_iter().collect()
     }
 
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        match name {
-            "just-restarted" => {
-                Some(Fact::Nodes(headlines::restarted_servers(world, &self.traffic)))
-            }
-            "last-misrouted" => Some(Fact::Nodes(vec![self.last_misrouted?.0])),
-            _ => headlines::fact(name, world),
-        }
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let failed = users(world).map_or(0, |users| users.failed_requests);
-        vec![
-            Metric { name: msg!("requests not answered"), unit: "", value: failed },
-            Metric {
-                name: msg!("requests overwritten"),
-                unit: "",
-                value: self.overwritten_requests,
-            },
-        ]
-    }
-
     fn stage(&self, world: &World<Node>) -> Stage {
         Stage { acts: view::actions::suggested_actions(world) }
     }
@@ -339,7 +256,7 @@ impl RedundancySpec {
     fn check_one_writer_per_epoch(&mut self, node: NodeId, epoch: u64) -> Result<(), Broken> {
         match self.writer_by_epoch.iter().find(|(known, _)| *known == epoch) {
             Some((_, other)) if *other != node => {
-                let why = tr!("{other} and {node} both write in epoch {epoch}");
+                let why = phrase!("{other} and {node} both write in epoch {epoch}");
                 return Err(Broken { invariant: "one-writer-an-epoch", why });
             }
             Some(_) => {}
@@ -371,14 +288,14 @@ impl RedundancySpec {
 
         let RecordWrite { epoch, position, .. } = write;
         if checks && epoch < self.newest_epoch {
-            let why = tr!(
+            let why = phrase!(
                 "the storage has issued epoch {newest}, but accepted a write from epoch {epoch}",
                 newest = self.newest_epoch
             );
             return Err(Broken { invariant: "old-epoch-refused", why });
         }
         if self.overwritten_requests > lost && !self.was_ever_unfenced {
-            let why = tr!("{from} has overwritten record {position}");
+            let why = phrase!("{from} has overwritten record {position}");
             return Err(Broken { invariant: "checked-is-kept", why });
         }
         Ok(())
@@ -393,8 +310,8 @@ impl RedundancySpec {
             return Ok(());
         }
 
-        let why = trn!(
-            group.count,
+        let why = phrase!(
+            [group.count]
             "{server} confirms {count} requests that the storage does not have",
             "{server} confirms {count} requests that the storage does not have",
             count = group.count
@@ -414,8 +331,8 @@ fn check_equal_shares(shares: &[u64], world: &World<Node>) -> Result<(), Broken>
     match most - least {
         0 | 1 => Ok(()),
         _ => {
-            let why = trn!(
-                most,
+            let why = phrase!(
+                [most]
                 "one server got {most} requests, and another got {least}",
                 "one server got {most} requests, and another got {least}"
             );
@@ -450,6 +367,11 @@ pub fn primaries(world: &World<Node>) -> impl Iterator<Item = (NodeId, &PairMemb
     pair_members(world).filter(|(_, member)| member.is_primary)
 }
 
+/// Returns the primary with the newest epoch.
+fn newest_primary(world: &World<Node>) -> Option<NodeId> {
+    primaries(world).max_by_key(|(_, member)| member.epoch).map(|(node, _)| node)
+}
+
 fn users(world: &World<Node>) -> Option<&Users> {
     match world.node(USERS)? {
         Node::Users(users) => Some(users),
@@ -469,10 +391,6 @@ pub fn storage(world: &World<Node>) -> Option<&Storage> {
         Node::Storage(storage) => Some(storage),
         _ => None,
     }
-}
-
-fn recent_request_counts(world: &World<Node>) -> RequestCounts {
-    users(world).map(Users::recent_counts).unwrap_or_default()
 }
 
 /// Returns the requests per second that the remaining servers could handle if one server failed, or 0 if no server

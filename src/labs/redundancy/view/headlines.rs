@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, Span, Time, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, Time, World, claim};
 
 use super::{PAIR_SERVERS, is_pair_link_cut};
 use crate::protocol::node::{BALANCER, Node, STORAGE, USERS};
@@ -189,20 +189,4 @@ fn active_passive_claim(world: &World<Node>, is_served: bool) -> Option<Claim> {
         _ if world.is_cut(primary, server) && world.config().vote => Some(claim!(vetoed, primary)),
         _ => (!is_cut).then(|| claim!(standby_ready, server, primary)),
     }
-}
-
-/// Returns the facts that the conditions ask for: the settings, and the balancer's choice of servers.
-pub fn fact(name: &str, world: &World<Node>) -> Option<Fact> {
-    let config = world.config();
-    Some(match name {
-        "load" => config.rate.into(),
-        "server-capacity" => config.capacity.into(),
-        "storage-votes" => config.vote.into(),
-        "in-rotation" => {
-            let servers = world.roster().all('s').iter().copied();
-            let balancer = balancer(world)?;
-            Fact::Nodes(servers.filter(|id| balancer.is_in_rotation(*id)).collect())
-        }
-        _ => return None,
-    })
 }
