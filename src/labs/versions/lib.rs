@@ -110,12 +110,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "served",
     promises: &[Promise::new("Give users a wrong answer", "not wrong-answer")
         .with_effect_delay(Span::from_secs(60))
         .with_actions(&["program", "crash", "pause"])],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[
@@ -142,6 +141,8 @@ pub static LAB: Lab = Lab {
         ("done=set mistakes", "the effect of a mistake changes to “{1}”"),
         ("done=set pause_ms", "the pause between requests is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     studies: STUDIES,
     formulas: &[Formula {

@@ -1,24 +1,26 @@
-//! Invariants, goals and metrics. Unlike the nodes, the observer knows the correct answer to each request.
+//! The observer of a run. Unlike the nodes, it knows the correct answer to each request.
 
 pub mod absence;
+mod readings;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr,
+    Audience, Belief, Broken, Claim, FieldType, FieldTypes, NodeId, Outcome, Phrase, Request,
+    RequestLog, Span, Spec, Time, World, phrase,
 };
 
 use crate::protocol::config::{AcceptanceTest, Config, FailureMode, ToleranceMethod};
 use crate::protocol::guard::{Decision, Guard, VersionAttempt};
 use crate::protocol::message::Msg;
-use crate::protocol::node::{GUARD, Node, USERS, VERSIONS, version_index};
+use crate::protocol::node::{GUARD, Node, USERS, VERSIONS};
 use crate::protocol::programs::Numbers;
 use crate::protocol::rules::Rule;
 use crate::protocol::users::{FinishedRequest, Users};
 use crate::protocol::version::Version;
 use crate::view::{self, headlines};
 use absence::{Absences, is_in_flight};
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -36,26 +38,6 @@ pub static INVARIANTS: &[Definition] = &[
     Definition {
         name: "as-it-was",
         means: "If all versions of a recovery block fail, the input is left unchanged.",
-    },
-];
-
-goals! {
-    Served: "The last request got the right answer.",
-    WrongAnswer: "The last request got a wrong answer.",
-    NoAnswer: "The last request got no answer.",
-    Unanimous: "All three versions have given the same answer.",
-    FarBetter: "Requests fail less than half as often as with a single version.",
-    NoBetter: "Requests fail at least 80 % as often as with a single version.",
-    NoneWrong: "Users have received no wrong answer since the settings or a version last changed.",
-    FewRefused: "At most two right answers were refused since the settings or a version last \
-        changed.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "erring", means: "The first version whose last answer was wrong." },
-    Definition {
-        name: "rejected",
-        means: "The first version whose answer was outvoted or rejected.",
     },
 ];
 
@@ -160,8 +142,6 @@ fn error_rate_settings(config: &Config) -> ErrorRateSettings {
 }
 
 impl Spec<Node> for VersionsSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("decision", FieldType::Words(&["none yet", "an answer", "no answer"])),
         ("sorts", FieldType::Words(&["with a set", "as text", "by swapping"])),
@@ -257,44 +237,6 @@ impl Spec<Node> for VersionsSpec {
         world.config().pause + world.config().request_timeout()
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let last = users_state(world).and_then(|users| users.last_finished.as_ref());
-        let failed = last.is_some_and(|last| is_failure(last, world.config()));
-
-        Some(match Goal::named(goal)? {
-            Goal::Served => users_state(world).is_some() && !failed,
-            Goal::WrongAnswer => failed && last.is_some_and(|last| last.answer.is_some()),
-            Goal::NoAnswer => last.is_some_and(|it| it.answer.is_none()),
-            Goal::Unanimous => guard_state(world).is_some_and(|guard| {
-                let first = guard.attempts[0].answer();
-                first.is_some_and(|first| guard.votes_for(first, world.config()) == VERSIONS.len())
-            }),
-            Goal::FarBetter => {
-                self.tally.compare_with_single_version(world.config())
-                    == Some(ComparisonWithSingleVersion::FarBetter)
-            }
-            Goal::NoBetter => {
-                self.tally.compare_with_single_version(world.config())
-                    == Some(ComparisonWithSingleVersion::NoBetter)
-            }
-            Goal::NoneWrong => self.tally.wrong_answers == 0,
-            Goal::FewRefused => self.tally.correct_but_refused <= 2,
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "erring" => first_wrong_version(world),
-            "rejected" => {
-                let guard = guard_state(world)?;
-                VERSIONS
-                    .into_iter()
-                    .find(|node| guard.is_rejected(version_index(*node), world.config()))
-            }
-            _ => None,
-        }
-    }
-
     /// Compares the answer that the guard has returned with the correct answer.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let (Some(guard), GUARD) = (guard_state(world), node) else { return Vec::new() };
@@ -310,20 +252,6 @@ impl Spec<Node> for VersionsSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, requests, self).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, world, self)
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        let requests = self.requests;
-        let failed = self.failed_requests;
-        let share = (failed * 1_000 + requests / 2).checked_div(requests).unwrap_or(0);
-        vec![
-            Metric { name: msg!("requests"), unit: "", value: requests },
-            Metric { name: msg!("without a right answer"), unit: msg!("of 1000"), value: share },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -389,30 +317,38 @@ fn check_guard_messages(guard: &Guard, world: &World<Node>) -> Result<(), Broken
             (ToleranceMethod::Vote, Msg::Answer(_, answer))
                 if guard.votes_for(answer, config) < 2 =>
             {
-                return broken("two-agree", tr!("{answer} has only one vote"));
+                return broken(
+                    "two-agree",
+                    phrase!("{answer} has only one vote", answer = answer.to_string()),
+                );
             }
             (ToleranceMethod::RecoveryBlock, Msg::Answer(_, answer))
                 if config.test.rejection_reason(&guard.checkpoint, answer).is_some() =>
             {
-                let why = tr!("{answer} was returned for {input}", input = guard.checkpoint);
+                let why = phrase!(
+                    "{answer} was returned for {input}",
+                    answer = answer.to_string(),
+                    input = guard.checkpoint.to_string()
+                );
                 return broken("tested-only", why);
             }
             (ToleranceMethod::RecoveryBlock, Msg::Sort { numbers, .. })
                 if *numbers != guard.checkpoint =>
             {
-                let why = tr!(
+                let why = phrase!(
                     "a version starts from {numbers} instead of {input}",
-                    input = guard.checkpoint
+                    numbers = numbers.to_string(),
+                    input = guard.checkpoint.to_string()
                 );
                 return broken("same-start", why);
             }
             (ToleranceMethod::RecoveryBlock, Msg::Sorry(_))
                 if guard.working_copy != guard.checkpoint =>
             {
-                let why = tr!(
+                let why = phrase!(
                     "the numbers are left as {numbers} instead of {input}",
-                    numbers = guard.working_copy,
-                    input = guard.checkpoint
+                    numbers = guard.working_copy.to_string(),
+                    input = guard.checkpoint.to_string()
                 );
                 return broken("as-it-was", why);
             }

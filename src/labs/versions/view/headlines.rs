@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim, msg};
+use faultline_sim::{Claim, NodeId, RequestLog, Span, World, claim, msg};
 
 use super::{MAX_PAUSE_FOR_STATISTICS_VIEW, is_connected};
 use crate::protocol::config::{AcceptanceTest, Config, ToleranceMethod};
@@ -82,7 +82,7 @@ fn can_answer(world: &World<Node>) -> bool {
     is_connected(world, USERS) && connected > usize::from(needs_two)
 }
 
-fn has_test(config: &Config) -> bool {
+pub fn has_test(config: &Config) -> bool {
     !config.is_printed() && config.test != AcceptanceTest::Off
 }
 
@@ -245,59 +245,5 @@ fn recovery_block_claim(
             Some(claim!(right_answer_rejected))
         }
         None => Some(claim!(all_failed)),
-    }
-}
-
-/// Returns the facts that the conditions ask for. The versions' results are judged against the user's own request.
-pub fn fact(name: &str, world: &World<Node>, spec: &VersionsSpec) -> Option<Fact> {
-    let config = world.config();
-    let last = || users_state(world)?.last_finished.as_ref();
-    let versions = |test: &dyn Fn(&VersionAttempt) -> bool| {
-        let attempts = VERSIONS.into_iter().zip(&guard_state(world)?.attempts);
-        Some(Fact::Nodes(attempts.filter(|(_, it)| test(it)).map(|(node, _)| node).collect()))
-    };
-    let is_right = |it: &Numbers| last().is_some_and(|last| is_correct(&last.input, it, config));
-
-    let absent = |reason| {
-        Some(Fact::Nodes(
-            VERSIONS.into_iter().filter(|it| spec.absences.of(*it) == Some(reason)).collect(),
-        ))
-    };
-
-    match name {
-        "buggy-versions" => Some(count_buggy(world).into()),
-        "awaited" => versions(&|it| *it == VersionAttempt::Working),
-        "lost-in-cut" => Some((spec.absences.request_loss == Some(Absence::CutOff)).into()),
-        "lost-in-crash" => Some((spec.absences.request_loss == Some(Absence::Down)).into()),
-        "was-down" => absent(Absence::Down),
-        "was-paused" => absent(Absence::Paused),
-        "was-cut-off" => absent(Absence::CutOff),
-        "accepted" => versions(&|it| matches!(it, VersionAttempt::Answered(_))),
-        "refused" => versions(&|it| matches!(it, VersionAttempt::Refused(_))),
-        "threw" => versions(&|it| matches!(it, VersionAttempt::Threw(_))),
-        "timed-out" => versions(&|it| *it == VersionAttempt::TimedOut),
-        "right" => versions(
-            &|it| matches!(it, VersionAttempt::Answered(own) | VersionAttempt::Refused(own) if is_right(own)),
-        ),
-        "supporters" => {
-            let received = last()?.answer.as_ref()?;
-            versions(&|it| it.answer().is_some_and(|own| config.answers_agree(own, received)))
-        }
-        "two-agree" => {
-            let answers = guard_state(world)?.attempts.each_ref().map(VersionAttempt::answer);
-            let mut pairs = [(0, 1), (0, 2), (1, 2)]
-                .into_iter()
-                .filter_map(|(a, b)| answers[a].zip(answers[b]));
-            Some(pairs.any(|(one, other)| config.answers_agree(one, other)).into())
-        }
-        "has-test" => Some((config.test != AcceptanceTest::Off && !config.is_printed()).into()),
-        "passes-test" => {
-            let last = last()?;
-            Some(config.test.rejection_reason(&last.input, last.answer.as_ref()?).is_none().into())
-        }
-        "votes" => Some((config.method() == ToleranceMethod::Vote).into()),
-        "failures-per-thousand" => Some(spec.tally.failures_per_thousand().into()),
-        "error-percent" => Some(config.errs.into()),
-        _ => None,
     }
 }
