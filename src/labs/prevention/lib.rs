@@ -99,12 +99,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "served",
     promises: &[Promise::new("Get a bad version past every barrier", "few-hurt")
         .with_effect_delay(Span::from_secs(90))
         .with_actions(&["typo", "wrong-value", "bug", "load-bug", "release"])],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: &[
         Definition {
@@ -171,6 +170,8 @@ pub static LAB: Lab = Lab {
         ("done=set flag on", "releases now have a feature flag"),
         ("done=set flag off", "releases no longer have a feature flag"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

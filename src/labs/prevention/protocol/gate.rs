@@ -1,6 +1,6 @@
 //! The canary gate: a statistical test of whether the new version fails more often than the old one.
 
-use faultline_sim::tr;
+use faultline_sim::{Phrase, phrase};
 
 /// A number of requests, and how many of them failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -10,9 +10,9 @@ pub struct RequestCounts {
 }
 
 impl RequestCounts {
-    /// Says how many of the requests failed, in the reader's language.
-    pub fn label(self) -> String {
-        tr!("{count} of {total}", count = self.failed, total = self.total)
+    /// Says how many of the requests failed.
+    pub fn label(self) -> Phrase {
+        phrase!("{count} of {total}", count = self.failed, total = self.total)
     }
 
     pub fn add(&mut self, other: RequestCounts) {
@@ -69,8 +69,8 @@ impl std::fmt::Display for RequestCounts {
 }
 
 /// Describes the counts behind a verdict that violates an invariant.
-pub fn describe_counts(old: RequestCounts, new: RequestCounts) -> String {
-    tr!(
+pub fn describe_counts(old: RequestCounts, new: RequestCounts) -> Phrase {
+    phrase!(
         // Translators: both arguments are counts such as "3 of 100".
         "{new} requests failed, compared to {old} with the old version",
         new = new.label(),

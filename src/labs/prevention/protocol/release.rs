@@ -1,8 +1,7 @@
 //! The release service, which takes a change through validation and review and then rolls it out in steps.
 
 use faultline_kit::{NodeRole, fire};
-use faultline_sim::language::translate;
-use faultline_sim::{Cx, NodeId, Span, StepIndex, Time, exactly, msg, tr};
+use faultline_sim::{Cx, NodeId, Phrase, Span, StepIndex, Time, exactly, msg, phrase};
 
 use super::change::{Build, Change, FeatureFlag, ReleaseBarrier};
 use super::gate::{RequestCounts, fails_significantly_more};
@@ -349,10 +348,10 @@ impl ReleaseService {
 
     fn check_barrier(&mut self, barrier: ReleaseBarrier, cx: &mut Cx<'_, Node>) {
         if self.rollout.new_build().change.is_detected_by(barrier) {
-            let fault = translate(self.rollout.new_build().change.description());
+            let fault = Phrase::key(self.rollout.new_build().change.description());
             let finding = match barrier {
-                ReleaseBarrier::Validation => tr!("validation finds {fault}"),
-                _ => tr!("the review finds {fault}"),
+                ReleaseBarrier::Validation => phrase!("validation finds {fault}"),
+                _ => phrase!("the review finds {fault}"),
             };
             let index = self.rollout.new_server_index();
             cx.detect_fault(self.rollout.fault_injection_steps[index], finding);

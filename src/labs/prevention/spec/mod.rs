@@ -1,19 +1,20 @@
-//! Invariants, goals and metrics. The invariants check the gate's decisions and that a rollback reaches every user.
+//! The observer of a run. Its invariants check the gate's decisions and that a rollback reaches every user.
 //!
 //! The request log counts only the failures that a bad version adds.
 
 pub mod group_logs;
+mod readings;
 
 use std::collections::VecDeque;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Outcome, Phrase, Request, RequestLog, Span, Spec, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, FieldType, FieldTypes, NodeId, Outcome, Phrase, Request,
+    RequestLog, Span, Spec, World, phrase,
 };
 
-use crate::protocol::change::{Change, FeatureFlag};
+use crate::protocol::change::Change;
 use crate::protocol::gate::{RequestCounts, describe_counts, fails_significantly_more};
 use crate::protocol::message::Msg;
 use crate::protocol::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
@@ -24,6 +25,7 @@ use crate::protocol::server::Server;
 use crate::protocol::users::Users;
 use crate::view::{self, headlines};
 use group_logs::GroupLogs;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition { name: "shares-add-up", means: "Every request goes to one of the two versions." },
@@ -43,21 +45,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "nobody-after-rollback",
         means: "After a rollback no user has the new version.",
     },
-];
-
-goals! {
-    Served: "Requests do not fail noticeably more often than usual.",
-    Everybody: "All users have the new version.",
-    Canary: "Some users have the new version, and the gate is comparing both versions.",
-    Stopped: "The last change was stopped, and no user has it.",
-    FlagOff: "The new code is installed but turned off.",
-    Unhurt: "So far, no request has failed with a bad version.",
-    FewHurt: "So far, fewer than 100 requests have failed with a bad version.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "release", means: "The release service, unless it is down." },
-    Definition { name: "bad", means: "The server with a bad version that has users." },
 ];
 
 /// How long a user waits for an answer.
@@ -86,8 +73,6 @@ pub struct PreventionSpec {
 }
 
 impl Spec<Node> for PreventionSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("flag", FieldType::Words(&["none", "on", "off"])),
         (
@@ -146,7 +131,7 @@ impl Spec<Node> for PreventionSpec {
 
         let percent = router.traffic_split.percent_per_server()[release.rollout.new_server_index()];
         if matches!(release.rollout.phase, RolloutPhase::Stopped(_)) && percent > 0 {
-            let why = tr!("{percent} % of the users still have the new version");
+            let why = phrase!("{percent} % of the users still have the new version");
             return Err(Broken { invariant: "nobody-after-rollback", why });
         }
         Ok(())
@@ -204,28 +189,6 @@ impl Spec<Node> for PreventionSpec {
         world.config().bake + Span::from_secs(5)
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let plan = release_service(world).map(|release| release.rollout);
-        let phase = plan.map(|plan| plan.phase);
-        Some(match Goal::named(goal)? {
-            Goal::Served => users(world).is_some() && !is_failure_rate_elevated(world),
-            Goal::Everybody => phase == Some(RolloutPhase::Released),
-            Goal::Canary => phase == Some(RolloutPhase::Canary),
-            Goal::Stopped => matches!(phase, Some(RolloutPhase::Stopped(_))),
-            Goal::FlagOff => plan.is_some_and(|plan| plan.new_build().flag == FeatureFlag::Off),
-            Goal::Unhurt => self.failed_requests == 0,
-            Goal::FewHurt => self.failed_requests < 100,
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "release" => release_service(world).map(|_| RELEASE_SERVICE),
-            "bad" => failing_server(world),
-            _ => None,
-        }
-    }
-
     /// Compares the release service's assessment of the new version with the truth.
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         let Some(release) = release_service(world).filter(|_| node == RELEASE_SERVICE) else {
@@ -257,26 +220,6 @@ impl Spec<Node> for PreventionSpec {
             return Vec::new();
         }
         headlines::claim(world, requests, self.has_mostly_timeouts()).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, arguments, world)
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        vec![
-            Metric {
-                name: msg!("requests failed with a bad version"),
-                unit: "",
-                value: self.failed_requests,
-            },
-            Metric { name: msg!("changes stopped"), unit: "", value: self.changes_stopped },
-            Metric {
-                name: msg!("sound changes stopped"),
-                unit: "",
-                value: self.good_changes_stopped,
-            },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -342,8 +285,8 @@ fn check_all_requests_forwarded(world: &World<Node>) -> Result<(), Broken> {
     if sent == group {
         Ok(())
     } else {
-        let why = trn!(
-            sent,
+        let why = phrase!(
+            [sent]
             "only {sent} of {group} requests were forwarded",
             "only {sent} of {group} requests were forwarded"
         );
@@ -359,8 +302,8 @@ fn check_gate_decision(world: &World<Node>, passed: bool) -> Result<(), Broken> 
     let (invariant, why) = match (passed, fails_significantly_more(old, new)) {
         (true, false) if least < needed => (
             "enough-requests",
-            trn!(
-                needed,
+            phrase!(
+                [needed]
                 "a version has had only {least} of {needed} requests",
                 "a version has had only {least} of {needed} requests"
             ),

@@ -1,9 +1,9 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
+use faultline_sim::{Claim, RequestLog, Span, World, claim};
 
 use crate::protocol::change::{Change, FeatureFlag, ReleaseBarrier};
-use crate::protocol::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS, server_index};
+use crate::protocol::node::{Node, RELEASE_SERVICE, ROUTER, SERVERS, USERS};
 use crate::protocol::release::RolloutPhase;
 use crate::spec::{release_service, router, server};
 
@@ -91,35 +91,6 @@ pub fn claim(
         {
             claim!(steady, version = plan.builds[usize::from(shares[1] == 100)].version)
         }
-        _ => return None,
-    })
-}
-
-/// Returns the facts that the conditions ask for. Who has a version is determined from the router and the servers.
-pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-    let running = || {
-        let version = u64::try_from(arguments.first()?.number()?).ok()?;
-        let runs =
-            move |node: &NodeId| server(world, *node).is_some_and(|it| it.build.version == version);
-        Some(SERVERS.into_iter().filter(runs))
-    };
-
-    let build = || release_service(world).map(|release| release.rollout.new_build());
-    Some(match name {
-        "running" => Fact::Nodes(running()?.collect()),
-        "share" => {
-            let shares = router(world)?.traffic_split.percent_per_server();
-            running()?.map(|node| shares[server_index(node)]).sum::<u64>().into()
-        }
-        "new-version" => build()?.version.into(),
-        "new-fault" => {
-            let change = build()?.change;
-            Change::FAULTY_CHANGES.iter().find(|it| it.1 == change).map_or("", |it| it.0).into()
-        }
-        "new-requests" => release_service(world)?.new_counts.total.into(),
-        "new-failures" => release_service(world)?.new_counts.failed.into(),
-        "has-both-checks" => (world.config().validation && world.config().review).into(),
-        "requests-needed" => world.config().samples.into(),
         _ => return None,
     })
 }

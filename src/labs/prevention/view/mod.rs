@@ -225,8 +225,8 @@ impl Subject for Release {
         vec![
             (tr!("noun" => "Change").into(), translate(self.phase.label()).into()),
             (tr!("Users with the new version").into(), self.new_users.to_string()),
-            (tr!("Failed requests of the new version").into(), self.new_counts.label()),
-            (tr!("Failed requests of the old version").into(), self.old_counts.label()),
+            (tr!("Failed requests of the new version").into(), self.new_counts.label().to_string()),
+            (tr!("Failed requests of the old version").into(), self.old_counts.label().to_string()),
         ]
     }
 }
