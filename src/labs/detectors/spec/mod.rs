@@ -1,19 +1,20 @@
 //! Invariants for the selected detector, and the measurements that compare all detectors.
 
+mod readings;
 pub mod trace;
 
 use std::rc::Rc;
 
+use faultline_kit::Definition;
 use faultline_kit::detection::beat::Beat;
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::stage::has_backlog;
-use faultline_kit::{Definition, goals};
 use faultline_picture::heartbeats::NodeState;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, LabContent, Metric, NodeId, Panel, Phrase, RequestLog,
-    Service, Span, Spec, Time, World, msg, phrase,
+    Belief, Broken, Claim, Condition, NodeId, Panel, Phrase, RequestLog, Service, Span, Spec, Time,
+    World, msg, phrase,
 };
 
 use crate::protocol::config::Config;
@@ -25,24 +26,11 @@ use crate::protocol::node::{MONITOR, Node};
 use crate::protocol::rules::Rule;
 use crate::view;
 use crate::view::headlines;
+pub use readings::READINGS;
 use trace::{AlarmKind, Trace};
 
 pub static INVARIANTS: &[Definition] =
     &[pairs::SUSPECTS_THE_DEAD, pairs::OLD_BEATS_REVIVE_NOBODY, pairs::ONE_EVENT_A_CHANGE];
-
-goals! {
-    AllJudgedRight: pairs::ALL_JUDGED_RIGHT.means,
-    NobodySuspected: "The selected detector suspects no node.",
-    NoFalseAlarm: "So far, the selected detector has suspected no node that could be heard.",
-    SettingAccurate: "At its present setting, the selected detector would have raised no false alarm so far.",
-    AllAccurate: "So far, no detector has suspected a node that could be heard, at any setting.",
-    AllComplete: "Every detector, at every setting, has suspected every node that was down long enough.",
-}
-
-pub static SELECTORS: &[Definition] = &[Definition {
-    name: "suspected",
-    means: "The first node that the selected detector suspects.",
-}];
 
 /// Maximum number of monitored nodes.
 const NODES_MAX: usize = 9;
@@ -112,8 +100,6 @@ impl DetectorScore {
 }
 
 impl Spec<Node> for DetectorsSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     fn new(world: &World<Node>) -> DetectorsSpec {
         let truth = |&node: &NodeId| GroundTruth {
             node,
@@ -222,27 +208,6 @@ impl Spec<Node> for DetectorsSpec {
         (!is_regular || config.nth_setting < 5).then_some(msg!("irregular or lost heartbeats"))
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.opinions.all_opinions_correct(world),
-            Goal::NobodySuspected => self.opinions.suspected().is_none(),
-            Goal::NoFalseAlarm => self.opinions.tally().false_alarms == 0,
-            Goal::SettingAccurate => {
-                let config = world.config();
-                self.scores[instance_index(config.kind, config.setting_index())].false_alarms == 0
-            }
-            Goal::AllAccurate => self.scores.iter().all(|score| score.false_alarms == 0),
-            Goal::AllComplete => self.scores.iter().all(|score| score.missed_outages == 0),
-        })
-    }
-
-    fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "suspected" => self.opinions.suspected(),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         self.opinions.beliefs(world, node, |state, of| match state {
             Node::Member(_) => String::new(),
@@ -253,20 +218,6 @@ impl Spec<Node> for DetectorsSpec {
                 format!("suspected by {judges} of {INSTANCE_COUNT} detector settings")
             }
         })
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let own = self.scores[instance_index(world.config().kind, world.config().setting_index())];
-        vec![
-            Metric {
-                name: msg!("mean detection"),
-                unit: "µs",
-                value: own.mean_detection_time().unwrap_or_default().us(),
-            },
-            Metric { name: msg!("detections"), unit: "", value: own.detections },
-            Metric { name: msg!("false alarms"), unit: "", value: own.false_alarms },
-            Metric { name: msg!("missed crashes"), unit: "", value: own.missed_outages },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -287,50 +238,6 @@ impl Spec<Node> for DetectorsSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, self.results(world))
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        let config = world.config();
-        let instances: Vec<usize> = config
-            .compared_detectors()
-            .map(|it| instance_index(it, config.setting_index()))
-            .collect();
-        let scores = || instances.iter().map(|instance| &self.scores[*instance]);
-        let speed = |score: &&DetectorScore| score.mean_detection_time();
-
-        Some(match (name, arguments) {
-            ("detectors", []) => instances.len().into(),
-            ("suspicions", [nodes]) => {
-                let Node::Monitor(monitor) = world.node(MONITOR)? else { return None };
-                let watched =
-                    monitor.monitored.iter().filter(|it| nodes.nodes().contains(&it.node));
-                let suspecting =
-                    watched.flat_map(|it| it.ensemble.suspecting_instances().indexes());
-                suspecting.filter(|instance| instances.contains(instance)).count().into()
-            }
-            ("probe-suspects", [node]) => {
-                let setting = world.config().setting_index();
-                detector_suspects(world, DetectorKind::Probe, setting, node.node()?).into()
-            }
-            ("monitor-backlog", []) => has_backlog(world, MONITOR, world.config().interval).into(),
-            ("unheard", []) => {
-                let unheard = self.ground_truth.iter().filter(|it| it.unreachable_since.is_some());
-                Fact::Nodes(unheard.map(|it| it.node).collect())
-            }
-            ("false-alarms", []) => scores().map(|it| it.false_alarms).sum::<u64>().into(),
-            ("since-false-alarm", []) => {
-                world.now().since(scores().filter_map(|it| it.last_false_alarm_at).max()?).into()
-            }
-            ("false-alarms-of-fastest", []) => scores().min_by_key(speed)?.false_alarms.into(),
-            ("false-alarms-of-slowest", []) => scores().max_by_key(speed)?.false_alarms.into(),
-            ("faster-and-more-accurate", []) => {
-                let beats = |one: &DetectorScore, other: &DetectorScore| {
-                    speed(&one) < speed(&other) && one.false_alarms < other.false_alarms
-                };
-                scores().any(|one| scores().any(|other| beats(one, other))).into()
-            }
-            _ => return None,
-        })
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
