@@ -108,14 +108,13 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-well",
     promises: &[Promise::new(
         "Make the spare take over from a node that is alive",
         "no-needless-recovery",
     )
     .with_failure_description("the spare takes over from a node that another monitor can hear")],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[
@@ -141,6 +140,9 @@ pub static LAB: Lab = Lab {
         ("done=race", "a race condition appears in {0}"),
         ("done=set threshold", "a node is now suspected when it misses {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    practice: include_str!("content/practice.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

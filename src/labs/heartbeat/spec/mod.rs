@@ -1,15 +1,17 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
+
+mod readings;
 
 use std::collections::BTreeMap;
 
+use faultline_kit::Definition;
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::stage::{Beats, has_backlog};
-use faultline_kit::{Definition, goals};
 use faultline_sim::practice::{Facts, Viewpoint};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Panel, Phrase, RequestLog, Service, Span, Spec, Time, UserState, World, claim, msg, phrase, tr,
+    Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Panel, Phrase, RequestLog,
+    Service, Span, Spec, Time, UserState, World, claim, msg, phrase,
 };
 
 use crate::protocol::message::Msg;
@@ -18,6 +20,7 @@ use crate::protocol::node::{Node, SPARE, STORE};
 use crate::protocol::rules::Rule;
 use crate::view;
 use crate::view::headlines;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     pairs::SUSPECTS_THE_DEAD,
@@ -33,24 +36,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "one-writer",
         means: "Once the store has accepted a write from a new owner, it accepts none from an \
                 older one.",
-    },
-];
-
-goals! {
-    AllJudgedRight: pairs::ALL_JUDGED_RIGHT.means,
-    NobodySuspected: "No monitor suspects a node.",
-    NoFalseAlarm: "So far, no monitor has suspected a node that it could hear.",
-    NoNeedlessRecovery: "The spare node has never been told to take over from a node that another monitor \
-        could hear.",
-    AllServed: "Every shard was written to within the last five intervals.",
-    AllWell: "All monitors judge all nodes correctly, and all shards are served.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "suspected", means: "The first node that a monitor suspects." },
-    Definition {
-        name: "taken-over",
-        means: "The first node whose shard was last written to by the spare node.",
     },
 ];
 
@@ -91,9 +76,6 @@ struct ShardHistory {
 }
 
 impl Spec<Node> for HeartbeatSpec {
-    const CONTENT: LabContent =
-        faultline_kit::content!().with_practice(include_str!("../content/practice.txt"));
-
     const FIELD_TYPES: FieldTypes = &[
         ("newest token", FieldType::Number),
         ("last write by", FieldType::Nodes),
@@ -205,38 +187,8 @@ impl Spec<Node> for HeartbeatSpec {
         invariant == "one-writer"
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let all_served = || self.shards.iter().all(|shard| is_recently_written(shard, world));
-        Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.opinions.all_opinions_correct(world),
-            Goal::NobodySuspected => self.opinions.suspected().is_none(),
-            Goal::NoFalseAlarm => self.opinions.tally().false_alarms == 0,
-            Goal::NoNeedlessRecovery => self.needless_recoveries == 0,
-            Goal::AllServed => all_served(),
-            Goal::AllWell => self.opinions.all_opinions_correct(world) && all_served(),
-        })
-    }
-
-    fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "suspected" => self.opinions.suspected(),
-            "taken-over" => self.taken_over().first().copied(),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         self.opinions.beliefs(world, node, diagnosis_text)
-    }
-
-    fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let tally = self.opinions.tally();
-        vec![
-            Metric { name: msg!("last detection"), unit: "µs", value: tally.last.us() },
-            Metric { name: msg!("false alarms"), unit: "", value: tally.false_alarms },
-            Metric { name: msg!("recoveries"), unit: "", value: self.recoveries },
-            Metric { name: msg!("needless recoveries"), unit: "", value: self.needless_recoveries },
-        ]
     }
 
     fn facts(view: &Viewpoint<Node>) -> Option<Facts> {
@@ -286,19 +238,6 @@ impl Spec<Node> for HeartbeatSpec {
         };
         (state == UserState::Waiting)
             .then(|| self.shards.iter().filter(has_lost_writer).count() as u32)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        match name {
-            "monitor-backlog" => {
-                Some(has_backlog(world, view::MONITOR, world.config().interval).into())
-            }
-            "replaced-alive" => Some(Fact::Nodes(self.replaced_alive())),
-            "unwritten-shards" => {
-                Some(self.shards.iter().filter(|it| it.last_write.is_none()).count().into())
-            }
-            _ => None,
-        }
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -353,7 +292,7 @@ impl HeartbeatSpec {
         let silence = world.clock(id).zip(heard).map(|(now, heard)| now.since(heard));
         match silence {
             Some(silence) if silence < self.shortest_timeout => {
-                let why = tr!("{id} suspects {of}, which was silent for only {silence}");
+                let why = phrase!("{id} suspects {of}, which was silent for only {silence}");
                 Err(Broken { invariant: "patient-enough", why })
             }
             Some(_) | None => Ok(()),
@@ -417,7 +356,7 @@ impl HeartbeatSpec {
             .map_or(0, |(_, order)| *order);
 
         if assigned < shard.newest_accepted_order {
-            let why = tr!(
+            let why = phrase!(
                 "the store accepts a write from {by}, but the shard of {name} already has a newer owner"
             );
             return Err(Broken { invariant: "one-writer", why });
@@ -489,7 +428,7 @@ fn check_monitor_loop_running(world: &World<Node>) -> Result<(), Broken> {
         Some(by) => Err(Broken {
             invariant: pairs::KEEPS_JUDGING.name,
             // Translators: {by} is the name of a Python exception.
-            why: tr!("{by} terminated the monitor's loop"),
+            why: phrase!("{by} terminated the monitor's loop"),
         }),
     }
 }

@@ -100,7 +100,8 @@ fn the_store_counts_the_same_shards_as_the_page() {
 fn writes_that_wait_at_a_slow_store_are_not_called_missing() {
     for end in (4_000..4_600).step_by(50) {
         let drawn = after(&format!("1s slow s1 200ms; {end}ms stop"));
-        let mut texts = drawn.texts().chain(drawn.scene.error.as_deref());
+        let error = drawn.scene.error.as_ref().map(|it| it.to_string());
+        let mut texts = drawn.texts().chain(error.as_deref());
         assert!(!texts.any(|it| it.to_lowercase().contains("no writes")), "{end} ms");
     }
 }
