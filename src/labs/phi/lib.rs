@@ -107,11 +107,10 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-judged-right",
     promises: &[Promise::new("Make the monitor suspect a node that is up", "all-judged-right")
         .with_actions(&["link", "drop", "delay"])],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["beat", "stall"])],
@@ -125,6 +124,8 @@ pub static LAB: Lab = Lab {
         ("node=m1", "Monitor | the monitor"),
         ("node=n", "Node {0} | node {0}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

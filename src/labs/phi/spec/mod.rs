@@ -1,15 +1,17 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
 
+mod readings;
+
+use faultline_kit::Definition;
 use faultline_kit::detection::pairs::{self, Opinion, Pairs};
 use faultline_kit::detection::phi::Settings;
 use faultline_kit::detection::stage::has_backlog;
-use faultline_kit::{Definition, goals};
 use faultline_picture::heartbeats::NodeState;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Panel, Phrase, RequestLog, Service, Span, Spec, Time, World, msg, phrase, tr,
+    Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Panel, Phrase, RequestLog,
+    Service, Span, Spec, Time, World, msg, phrase,
 };
 
 use crate::protocol::fields::format_phi;
@@ -19,6 +21,7 @@ use crate::protocol::rules::Rule;
 use crate::view;
 use crate::view::headlines;
 use crate::view::panels;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     pairs::SUSPECTS_THE_DEAD,
@@ -37,18 +40,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "intervals-are-intervals",
         means: "No recorded interval is longer than the monitor has been running.",
     },
-];
-
-goals! {
-    AllJudgedRight: pairs::ALL_JUDGED_RIGHT.means,
-    TwinJudgesRight: "The fixed timeout judges every node correctly.",
-    NobodySuspected: "The monitor suspects no node.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "suspected", means: "The first node that the monitor suspects." },
-    Definition { name: "twin-suspected", means: "The first node that the fixed timeout suspects." },
-    Definition { name: "most-silent", means: "The node with the highest phi." },
 ];
 
 /// Observes a run, and compares the opinions of phi and the fixed timeout with the truth.
@@ -85,8 +76,6 @@ impl FalseAlarms {
 }
 
 impl Spec<Node> for PhiSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[("ended by", FieldType::Text)];
 
     fn new(world: &World<Node>) -> PhiSpec {
@@ -147,7 +136,7 @@ impl Spec<Node> for PhiSpec {
 
                 let odd = printed.entries.iter().find(|e| longest(e) * 1e6 > clock.0 as f64 + 1.0);
                 if let Some(entry) = odd {
-                    let why = tr!(
+                    let why = phrase!(
                         "the monitor recorded an interval of decades for {node}",
                         node = entry.node
                     );
@@ -198,36 +187,8 @@ impl Spec<Node> for PhiSpec {
         Some(msg!("irregular or lost heartbeats"))
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.phi_opinions.all_opinions_correct(world),
-            Goal::TwinJudgesRight => self.fixed_timeout_opinions.all_opinions_correct(world),
-            Goal::NobodySuspected => self.phi_opinions.suspected().is_none(),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "suspected" => self.phi_opinions.suspected(),
-            "twin-suspected" => self.fixed_timeout_opinions.suspected(),
-            "most-silent" => panels::node_with_highest_phi(world),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         self.phi_opinions.beliefs(world, node, |_, of| panels::phi_note(world, of))
-    }
-
-    fn metrics(&self, _world: &World<Node>) -> Vec<Metric> {
-        let own = self.phi_opinions.tally();
-        let twin = self.fixed_timeout_opinions.tally();
-        vec![
-            Metric { name: msg!("last detection"), unit: "µs", value: own.last.us() },
-            Metric { name: msg!("false alarms"), unit: "", value: own.false_alarms },
-            Metric { name: msg!("last detection, fixed"), unit: "µs", value: twin.last.us() },
-            Metric { name: msg!("false alarms, fixed"), unit: "", value: twin.false_alarms },
-        ]
     }
 
     fn node_panels(&self, world: &World<Node>, node: NodeId) -> Vec<Panel> {
@@ -245,15 +206,6 @@ impl Spec<Node> for PhiSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, self.false_alarms())
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        match name {
-            "monitor-backlog" => Some(has_backlog(world, MONITOR, world.config().interval).into()),
-            "false-alarms" => Some(self.phi_opinions.tally().false_alarms.into()),
-            "fixed-false-alarms" => Some(self.fixed_timeout_opinions.tally().false_alarms.into()),
-            _ => headlines::fact(name, arguments, world),
-        }
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -291,9 +243,10 @@ impl PhiSpec {
         });
 
         if let Some(phi) = phi.filter(|phi| *phi < threshold) {
-            let why = tr!(
+            let why = phrase!(
                 "a node is suspected at a phi of only {phi}, and the threshold is {threshold}",
-                phi = format_phi(phi)
+                phi = format_phi(phi),
+                threshold = threshold.to_string()
             );
             return Err(Broken { invariant: "suspected-at-threshold", why });
         }
@@ -321,7 +274,7 @@ impl PhiSpec {
             let got_heartbeat = sender == Some(watched.node) || arrival != now.0;
             if !touched && !got_heartbeat && now.1 < was {
                 let why =
-                    tr!("phi of {node} falls although no heartbeat came", node = watched.node);
+                    phrase!("phi of {node} falls although no heartbeat came", node = watched.node);
                 return Err(Broken { invariant: "phi-never-falls-in-silence", why });
             }
         }
@@ -334,7 +287,7 @@ fn check_no_exception(ended: Option<&'static str>) -> Result<(), Broken> {
         None => Ok(()),
         Some(by) => Err(Broken {
             invariant: pairs::KEEPS_JUDGING.name,
-            why: tr!("{by} terminated the monitor's loop"),
+            why: phrase!("{by} terminated the monitor's loop"),
         }),
     }
 }

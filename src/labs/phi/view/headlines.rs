@@ -1,7 +1,7 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
 use faultline_kit::detection::stage::{has_backlog, suspicion_claim};
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use super::phi_readings;
 use crate::protocol::monitor::Monitor;
@@ -58,24 +58,6 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, alarms: FalseAlarms) -
 
     claims.extend(monitor.and_then(|monitor| longer_silence_claim(world, monitor)));
     claims
-}
-
-/// Returns the settings `interval` and `longest-recorded`, or `silence(node)`: the time since the monitor's detector
-/// last recorded a heartbeat of the node.
-pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-    match name {
-        "interval" => return Some(world.config().interval.into()),
-        "longest-recorded" => return Some(world.config().longest.into()),
-        _ => {}
-    }
-
-    let ("silence", [node], Some(Node::Monitor(monitor))) = (name, arguments, world.node(MONITOR))
-    else {
-        return None;
-    };
-
-    let last = monitor.monitored_node(node.node()?)?.phi_detector.last()?;
-    Some(world.clock(MONITOR)?.since(last).into())
 }
 
 fn works(world: &World<Node>, node: NodeId) -> bool {
