@@ -104,12 +104,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-judged-right",
     promises: &[Promise::new("Get a healthy member declared failed", "no-false-alarm")
         .with_actions(&["pause", "slow", "cut", "link", "drop", "delay"])
         .with_failure_description("a member that never crashed is declared failed")],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     scenarios: content::SCENARIOS,
@@ -126,6 +125,8 @@ pub static LAB: Lab = Lab {
         ("done=set helpers", "the number of helpers is now {1}"),
         ("done=set missed", "with all-to-all heartbeats, a member now counts as failed after {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

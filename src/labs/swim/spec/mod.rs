@@ -1,17 +1,18 @@
-//! The lab's invariants, goals, selectors and metrics, checked from outside the nodes.
+//! The lab's invariants, checked from outside the nodes.
 
+mod readings;
 pub mod trace;
 
 use std::collections::BTreeMap;
 
+use faultline_kit::Definition;
 use faultline_kit::detection::pairs::{self, Pairs};
 use faultline_kit::detection::stage::has_backlog;
-use faultline_kit::{Definition, goals};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Panel, Phrase, RequestLog, Service, Span, Spec, Time, Value, World, msg, phrase, tr,
+    Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Panel, Phrase, RequestLog,
+    Service, Span, Spec, Time, Value, World, phrase,
 };
 
 use crate::protocol::message::MemberStatus;
@@ -19,6 +20,7 @@ use crate::protocol::node::{Member, Node};
 use crate::protocol::rules::Rule;
 use crate::view;
 use crate::view::headlines::{self, MemberFacts};
+pub use readings::READINGS;
 use trace::GossipTrace;
 
 pub static INVARIANTS: &[Definition] = &[
@@ -34,18 +36,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "own-incarnation",
         means: "No node attributes an incarnation to another that the other has not reached.",
     },
-];
-
-goals! {
-    AllJudgedRight: pairs::ALL_JUDGED_RIGHT.means,
-    NobodyFailed: "No node that is up considers another one failed.",
-    NoFalseAlarm: "So far, no healthy, reachable node was declared failed.",
-    NeverSuspected: "So far, no node was suspected.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "suspect", means: "The first node that another one suspects." },
-    Definition { name: "failed", means: "The first node that another one considers failed." },
 ];
 
 /// Observes a run, and compares the members' opinions with the truth.
@@ -108,8 +98,6 @@ struct Outage {
 }
 
 impl Spec<Node> for SwimSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[("probes", FieldType::Nodes)];
 
     fn new(world: &World<Node>) -> SwimSpec {
@@ -199,23 +187,6 @@ impl Spec<Node> for SwimSpec {
         Span(world.config().period.0.saturating_mul(10))
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::AllJudgedRight => self.pairs.all_opinions_correct(world),
-            Goal::NobodyFailed => first_failed(world).is_none(),
-            Goal::NoFalseAlarm => self.pairs.tally().false_alarms == 0,
-            Goal::NeverSuspected => self.suspicion_count == 0,
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "suspect" => first_with_status(world, MemberStatus::Suspect),
-            "failed" => first_failed(world),
-            _ => None,
-        }
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         self.pairs.beliefs(world, node, |node, of| {
             // Omit the note for a member that is alive in its first incarnation. That is the common case, and fifty
@@ -225,31 +196,6 @@ impl Spec<Node> for SwimSpec {
                 format!("{}, incarnation {}", member.status.label(), member.incarnation)
             })
         })
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let nodes = world.roster().ids().len() as u64;
-        let thousandths = self.periods.elapsed_milliperiods(world.now()).max(1_000);
-        let hundredths = world.messages_sent() * 100_000 / (nodes * thousandths);
-        let since = |at: Option<Time>| {
-            let gone = self.last_outage.zip(at);
-            gone.map_or(0, |(gone, at)| at.since(gone.started_at).us())
-        };
-
-        vec![
-            Metric { name: msg!("messages per node and 100 periods"), unit: "", value: hundredths },
-            Metric {
-                name: msg!("to the first suspicion"),
-                unit: "µs",
-                value: since(self.last_outage.and_then(|gone| gone.first_suspected_at)),
-            },
-            Metric {
-                name: msg!("until all know"),
-                unit: "µs",
-                value: since(self.last_outage.and_then(|gone| gone.known_to_all_at)),
-            },
-            Metric { name: msg!("false alarms"), unit: "", value: self.pairs.tally().false_alarms },
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -267,10 +213,6 @@ impl Spec<Node> for SwimSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(world, requests, &self.gossip_trace)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        self.headline_facts.fact(name, arguments, world)
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -350,7 +292,7 @@ impl SwimSpec {
         match node.members.iter().find(ahead) {
             None => Ok(()),
             Some(Member { node, incarnation, .. }) => {
-                let why = tr!(
+                let why = phrase!(
                     "{id} believes that {node} is in incarnation {incarnation}, which {node} has not reached"
                 );
                 Err(Broken { invariant: "own-incarnation", why })
@@ -381,7 +323,7 @@ impl SwimSpec {
             return Ok(());
         }
 
-        let why = tr!("{id} gave the suspect only {wait} to refute, not at least {least}");
+        let why = phrase!("{id} gave the suspect only {wait} to refute, not at least {least}");
         Err(Broken { invariant: "time-to-refute", why })
     }
 }
@@ -393,11 +335,6 @@ fn is_alive_in_first_incarnation(member: &Member) -> bool {
 
 fn last_step_is_start(world: &World<Node>) -> bool {
     world.last().happening == StepKind::Start
-}
-
-/// Returns the first node that a running member considers failed.
-fn first_failed(world: &World<Node>) -> Option<NodeId> {
-    first_with_status(world, MemberStatus::Failed)
 }
 
 /// Returns a running member, and a slow but reachable one that it considers failed.

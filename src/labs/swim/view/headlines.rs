@@ -1,8 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{
-    Claim, Condition, Fact, Input, NodeId, Protocol, RequestLog, Span, Time, World, claim,
-};
+use faultline_sim::{Claim, Condition, Input, NodeId, RequestLog, Span, Time, World, claim};
 
 use crate::protocol::message::MemberStatus;
 use crate::protocol::node::Node;
@@ -126,7 +124,7 @@ pub fn claims(world: &World<Node>, requests: &RequestLog, trace: &GossipTrace) -
 }
 
 /// Returns whether a member that is neither slow nor cut off was falsely reported as failed in the last ten periods.
-fn was_slandered(world: &World<Node>, node: NodeId) -> bool {
+pub fn was_slandered(world: &World<Node>, node: NodeId) -> bool {
     let fault = format!("slander {node}");
     let recent = Span(10 * world.config().period.0);
     world.is_prompt(node)
@@ -137,13 +135,13 @@ fn was_slandered(world: &World<Node>, node: NodeId) -> bool {
             .any(|it| world.now().since(it.introduced().time) < recent)
 }
 
-/// The facts that the conditions ask for, taken from the rules that the members fire and the fields that they show.
+/// The times of the members' indirect probes, taken from the rules that they fire.
 #[derive(Clone)]
 pub struct MemberFacts {
     /// For each roster slot, when the member last asked others to probe for it.
-    asked_at: Vec<Option<Time>>,
+    pub asked_at: Vec<Option<Time>>,
     /// For each roster slot, when the member last passed on the answer to such a probe.
-    relayed_at: Vec<Option<Time>>,
+    pub relayed_at: Vec<Option<Time>>,
 }
 
 impl MemberFacts {
@@ -161,32 +159,4 @@ impl MemberFacts {
             }
         }
     }
-
-    pub fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        let since = |times: &[Option<Time>], node: &Fact| {
-            let time = times[world.roster().slot(node.node()?)?];
-            Some(time.map_or(Span(u64::MAX), |time| world.now().since(time)))
-        };
-        Some(match (name, arguments) {
-            ("period", []) => world.config().period.into(),
-            ("since-asking", [node]) => since(&self.asked_at, node)?.into(),
-            ("since-relaying", [node]) => since(&self.relayed_at, node)?.into(),
-            ("slandered", [node]) => was_slandered(world, node.node()?).into(),
-            ("suspected", []) => listed(world, &["suspects"]).into(),
-            ("declared", []) => listed(world, &["failed"]).into(),
-            ("doubts", [nodes]) => {
-                let doubted = listed(world, &["suspects", "failed"]);
-                doubted.iter().filter(|node| nodes.nodes().contains(node)).count().into()
-            }
-            _ => return None,
-        })
-    }
-}
-
-/// Returns the nodes that the running members list in these fields of their views, once for each listing.
-fn listed(world: &World<Node>, names: &[&str]) -> Vec<NodeId> {
-    let running = world.nodes().filter(|(_, condition, _)| *condition == Condition::Up);
-    let fields = running.flat_map(|(_, _, node)| node.view().fields);
-    let fields = fields.filter(|field| names.contains(&field.name));
-    fields.flat_map(|field| Fact::from(field.value).nodes().to_vec()).collect()
 }
