@@ -38,7 +38,7 @@ mod tests;
 mod view;
 
 use faultline_kit::{Assumption, Lab, Promise, Run, Running, Setup};
-use faultline_sim::{Latency, LinkSettings, Roster, World};
+use faultline_sim::{Latency, LinkSettings, Roster, Span, World};
 use protocol::{config, node, variants};
 
 /// The clocks lab.
@@ -54,12 +54,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "caught-up",
     promises: &[Promise::new("Show an answer before its question", "question-first")
         .with_failure_description("a screen shows an answer without its question above it")
         .relying_on(Assumption::WithoutSettings("causal=off"))],
-    selectors: spec::SELECTORS,
     commands: node::Command::DEFINITIONS,
     faults: node::Fault::DEFINITIONS,
     scenarios: content::SCENARIOS,
@@ -82,6 +81,9 @@ pub static LAB: Lab = Lab {
         ("done=mend", "the clock of {0} is corrected"),
         ("done=set order", "the order of the messages changes to “{1}”"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    tempo: Some(Span::from_ms(1_000)),
     notes: include_str!("content/notes.md"),
     start: |setup| Ok(Box::new(start(setup)?) as Box<dyn Run>),
     ..Lab::EMPTY

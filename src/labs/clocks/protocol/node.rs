@@ -5,7 +5,9 @@ use std::fmt;
 use std::str::FromStr;
 
 use faultline_kit::{Message, Syntax, fire};
-use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, Span, Time, exactly, msg, tr};
+use faultline_sim::{
+    Cx, Field, Look, NodeId, NodeView, Protocol, Span, Time, exactly, msg, phrase,
+};
 
 use super::config::{Config, Order};
 use super::post::{Kind, NAMES, PHONES, Post, Vector, is_within, merged, phone_index};
@@ -197,7 +199,7 @@ impl Phone {
                 needs = format!("{:?}", post.causes()),
                 has = format!("{:?}", self.store.shown_counts())
             );
-            cx.report_detection(tr!("a vector clock reveals a missing post").into());
+            cx.report_detection(phrase!("a vector clock reveals a missing post"));
             cx.save(self.store.clone());
         }
     }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::view::DeliveryOutcome::{Travelling, Waiting};
 use faultline_sim::world::{FlightKey, StepKind};
-use faultline_sim::{Broken, Condition, SharedVec, Time, World, tr};
+use faultline_sim::{Broken, Condition, SharedVec, Time, World, phrase};
 
 use crate::protocol::node::{Msg, Phone};
 use crate::protocol::post::{PHONES, Post, Vector, merged, phone_id, phone_index};
@@ -65,7 +65,7 @@ impl History {
         past[post.author] += 1;
         self.posts.push(Written { post, at, past });
         if post.lamport <= highest {
-            let why = tr!(
+            let why = phrase!(
                 "a post has Lamport clock {clock}, but one of its causes has {highest}",
                 clock = post.lamport
             );
@@ -73,8 +73,10 @@ impl History {
         }
 
         if post.vector != past {
-            let why =
-                tr!("a post has the vector {vector:?} instead of {past:?}", vector = post.vector);
+            let why = phrase!(
+                "a post has the vector {vector:?} instead of {past:?}",
+                vector = post.vector
+            );
             return Err(Broken { invariant: "vectors-exact", why });
         }
         Ok(())

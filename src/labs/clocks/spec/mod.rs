@@ -2,13 +2,14 @@
 
 pub mod history;
 pub mod reader;
+mod readings;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Phrase, RequestLog, Span, Spec, World, msg, phrase, tr,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Phrase, RequestLog,
+    Span, Spec, World, phrase,
 };
 
 use crate::protocol::node::Phone;
@@ -18,6 +19,7 @@ use crate::protocol::store::Store;
 use crate::view::{self, headlines};
 use history::{Fate, History};
 use reader::{DEADLINE, Expectations, Mistake, RECENT_POSTS, Reader};
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -32,22 +34,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "causes-first",
         means: "With causal delivery, a received post is shown only after all of its causes.",
     },
-];
-
-goals! {
-    QuestionFirst: "On every screen, each answer has its question above it.",
-    SameScreens: "All screens show the same posts in the same order.",
-    NothingHeld: "No phone is holding a post back.",
-    NeverMisled: "Nobody has seen an answer without its question above it so far.",
-    CaughtUp: "Every phone shows all posts that are more than 5 s old.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition {
-        name: "misled",
-        means: "A phone that shows a recent answer without its question above it.",
-    },
-    Definition { name: "holder", means: "A phone that is holding a post back." },
 ];
 
 #[derive(Clone, Default)]
@@ -107,7 +93,7 @@ impl ClocksSpec {
                 .just_shown
                 .push((post.id, reader.read_next(store, past, config, world.now())));
             if config.causal && !is_new && !is_within(past, reader.consecutive) {
-                let why = tr!(
+                let why = phrase!(
                     "{reader} sees a post by {author} before one of its causes",
                     reader = NAMES[phone],
                     author = NAMES[post.author]
@@ -163,8 +149,6 @@ impl ClocksSpec {
 }
 
 impl Spec<Phone> for ClocksSpec {
-    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(1_000));
-
     const FIELD_TYPES: FieldTypes = &[("vector clock", FieldType::Text)];
 
     fn new(_: &World<Phone>) -> ClocksSpec {
@@ -224,7 +208,7 @@ impl Spec<Phone> for ClocksSpec {
         if !self.readers.iter().any(|it| it.has_inversion(world.config().order)) {
             log.clear_damage();
         } else if log.damage().is_none() {
-            log.report_damage(tr!("an answer was placed above its question"));
+            log.report_damage(phrase!("an answer was placed above its question"));
         }
     }
 
@@ -234,25 +218,6 @@ impl Spec<Phone> for ClocksSpec {
 
     fn applies(&self, claim: &str, world: &World<Phone>) -> bool {
         claim != "causes-first" || world.config().causal || world.config().flaw.is_some()
-    }
-
-    fn holds(&self, goal: &str, world: &World<Phone>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::QuestionFirst => self.has_questions_first(world),
-            Goal::SameScreens => has_same_screens(world),
-            Goal::NothingHeld => self.find("holder", world).is_none(),
-            Goal::NeverMisled => !self.has_misled,
-            Goal::CaughtUp => self.is_caught_up(world),
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Phone>) -> Option<NodeId> {
-        let matches = |phone: &usize| match selector {
-            "misled" => self.mistakes[*phone].is_some(),
-            "holder" => !store(world, *phone).held.is_empty(),
-            _ => false,
-        };
-        (0..PHONES).rfind(matches).map(phone_id)
     }
 
     fn beliefs(&self, world: &World<Phone>, node: NodeId) -> Vec<Belief> {
@@ -268,14 +233,6 @@ impl Spec<Phone> for ClocksSpec {
         }]
     }
 
-    fn metrics(&self, world: &World<Phone>) -> Vec<Metric> {
-        vec![
-            Metric { name: msg!("posts"), unit: "", value: self.history.posts.len() as u64 },
-            Metric { name: msg!("posts held back"), unit: "", value: self.holds },
-            Metric { name: msg!("messages"), unit: "", value: world.messages_sent() },
-        ]
-    }
-
     fn stage(&self, world: &World<Phone>) -> Stage {
         Stage { acts: view::suggested_actions(world) }
     }
@@ -286,9 +243,5 @@ impl Spec<Phone> for ClocksSpec {
 
     fn claims(&self, world: &World<Phone>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
-    }
-
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Phone>) -> Option<Fact> {
-        headlines::fact(name, self, world)
     }
 }

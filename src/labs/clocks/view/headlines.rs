@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, Input, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, Input, NodeId, RequestLog, World, claim};
 
 use crate::protocol::config::Order;
 use crate::protocol::node::Phone;
@@ -8,7 +8,7 @@ use crate::protocol::post::{PHONES, Post, phone_id};
 use crate::spec::history::Fate;
 use crate::spec::{ClocksSpec, has_same_screens, is_down, store};
 
-fn phones_where(test: impl Fn(usize) -> bool) -> Vec<NodeId> {
+pub fn phones_where(test: impl Fn(usize) -> bool) -> Vec<NodeId> {
     (0..PHONES).filter(|phone| test(*phone)).map(phone_id).collect()
 }
 
@@ -90,37 +90,10 @@ fn slow_link_claim(spec: &ClocksSpec, world: &World<Phone>) -> Option<Claim> {
     })
 }
 
-fn lacks_question_of_held_answer(world: &World<Phone>, phone: usize) -> bool {
+pub fn lacks_question_of_held_answer(world: &World<Phone>, phone: usize) -> bool {
     let store = store(world, phone);
     let is_known = |answer: &Post| {
         store.held.iter().chain(store.shown.iter().rev()).any(|it| answer.answers(it))
     };
     store.held.first().is_some_and(|post| post.is_answer() && !is_known(post))
-}
-
-/// Returns the phones that show an answer whose question is not above it, but below it or (if not `is_below`) nowhere.
-fn with_misplaced_answer(world: &World<Phone>, is_below: bool) -> Vec<NodeId> {
-    phones_where(|phone| {
-        let screen = store(world, phone).screen(world.config(), usize::MAX);
-        screen.iter().enumerate().rev().any(|(row, post)| {
-            let is_among = |rows: &[&Post]| rows.iter().rev().any(|it| post.answers(it));
-            post.is_answer() && !is_among(&screen[..row]) && is_among(&screen[row..]) == is_below
-        })
-    })
-}
-
-pub fn fact(name: &str, spec: &ClocksSpec, world: &World<Phone>) -> Option<Fact> {
-    Some(match name {
-        "disordered" => phones_where(|it| spec.is_disordered[it]).into(),
-        "by-arrival" => (world.config().order == Order::Arrival).into(),
-        "causal" => world.config().causal.into(),
-        "posts" => spec.history.posts.len().into(),
-        "complete" => {
-            phones_where(|it| store(world, it).shown.len() == spec.history.posts.len()).into()
-        }
-        "question-below" => with_misplaced_answer(world, true).into(),
-        "question-missing" => with_misplaced_answer(world, false).into(),
-        "awaiting-question" => phones_where(|it| lacks_question_of_held_answer(world, it)).into(),
-        _ => return None,
-    })
 }
