@@ -65,13 +65,12 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "converged",
     promises: &[Promise::new("Lose an accepted change", "intact")
         .with_failure_description("an accepted change is lost")
         .with_effect_delay(Span::from_secs(10))
         .relying_on(Assumption::DisksSurvive)],
-    selectors: spec::SELECTORS,
     commands: shop::Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["add", "remove", "read", "buy"])],
     scenarios: content::SCENARIOS,
@@ -96,6 +95,9 @@ pub static LAB: Lab = Lab {
         ("done=buy", "{0} asks to buy a ticket"),
         ("done=set sync_ms", "the time between synchronizations is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
+    tempo: Some(Span::from_ms(1_000)),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

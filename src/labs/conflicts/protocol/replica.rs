@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::linearizability::Object;
-use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, exactly, msg, tr};
+use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, exactly, msg, phrase};
 
 use super::config::{Data, Policy};
 use super::node::{Msg, Node, REPLICAS, Request, Timer, side_of};
@@ -132,7 +132,7 @@ impl Replica {
         }
 
         if count > versions_before {
-            cx.report_detection(tr!("{replica} finds concurrent versions", replica = cx.me()));
+            cx.report_detection(phrase!("{replica} finds concurrent versions", replica = cx.me()));
         }
         self.save(cx);
     }

@@ -4,10 +4,9 @@ use std::fmt;
 use std::str::FromStr;
 
 use faultline_kit::Syntax;
-use faultline_kit::words::comma_list;
 use faultline_sim::language::{in_english, translate};
 use faultline_sim::linearizability::Object;
-use faultline_sim::{msg, tr, trn};
+use faultline_sim::{Phrase, msg, phrase, tr};
 
 use super::config::{Config, Data};
 
@@ -139,15 +138,23 @@ pub enum Answer {
 }
 
 impl Answer {
+    /// Describes the answer.
+    pub fn phrase(self) -> Phrase {
+        match self {
+            Answer::Done => phrase!("done"),
+            Answer::SoldOut => phrase!("sold out"),
+            Answer::Cart(cart) => {
+                let items = cart.items().map(|it| Phrase::key(it.name()));
+                let list = items.reduce(|items, item| phrase!("{items}, {item}"));
+                list.unwrap_or_else(|| phrase!("nothing"))
+            }
+            Answer::Count(sold) => phrase!([sold] "{sold} sold", "{sold} sold"),
+        }
+    }
+
     /// Describes the answer in the reader's language.
     pub fn label(self) -> String {
-        match self {
-            Answer::Done => tr!("done").into(),
-            Answer::SoldOut => tr!("sold out").into(),
-            Answer::Cart(Cart(0)) => tr!("nothing").into(),
-            Answer::Cart(cart) => comma_list(&cart.items().map(Item::label).collect::<Vec<_>>()),
-            Answer::Count(sold) => trn!(sold, "{sold} sold", "{sold} sold"),
-        }
+        self.phrase().to_string()
     }
 }
 

@@ -31,12 +31,19 @@ pub struct Entry {
 /// The results of the checks. `None` means that the history is too large to decide.
 #[derive(PartialEq)]
 pub struct Consistency {
+    /// Its bars have no labels, because a snapshot must hold no translated text.
+    history: ClientHistory,
+    pub is_linearizable: Option<bool>,
+    pub is_sequential: Option<bool>,
+}
+
+/// The checked history, labelled in the reader's language.
+#[derive(PartialEq)]
+pub struct Timeline {
     pub history: ClientHistory,
     /// For each bar, a label without the word "read".
     pub short_labels: Vec<String>,
     pub endings: Vec<(OpId, Time)>,
-    pub is_linearizable: Option<bool>,
-    pub is_sequential: Option<bool>,
 }
 
 #[derive(Clone, Default)]
@@ -127,9 +134,8 @@ impl History {
         self.finished.iter().chain(self.pending.iter().flatten()).map(|it| &it.operation)
     }
 
-    fn check(&self) -> Consistency {
-        let all: Vec<_> = self.operations().collect();
-        let mut history = ClientHistory::check(all.clone(), &|it| it.act.command.label());
+    pub fn timeline(&self) -> Timeline {
+        let mut history = self.consistency().history.clone();
         let mut short_labels = Vec::new();
         let mut endings = Vec::new();
         for bar in &mut history.bars {
@@ -139,7 +145,8 @@ impl History {
                 .and_then(|it| Some(it.operation.answered?.0))
                 .filter(|it| *it != Answer::Done)
                 .map(Answer::label);
-            let command = bar.label.clone();
+            let request = entry.or_else(|| self.pending[side_of(bar.op.client)].as_ref());
+            let command = request.map(|it| it.operation.act.command.label()).unwrap_or_default();
 
             short_labels.push(answer.as_ref().unwrap_or(&command).clone());
             let label =
@@ -160,6 +167,12 @@ impl History {
             };
         }
 
+        Timeline { history, short_labels, endings }
+    }
+
+    fn check(&self) -> Consistency {
+        let all: Vec<_> = self.operations().collect();
+        let history = ClientHistory::check(all.clone(), &|_| String::new());
         let is_linearizable = match history.finding {
             Finding::Order(_) => Some(true),
             Finding::Contradiction { .. } => Some(false),
@@ -170,7 +183,7 @@ impl History {
             Some(true) => Some(true),
             _ => (all.len() <= SEQUENTIAL_REQUESTS_MAX).then(|| is_sequential(&all)),
         };
-        Consistency { history, short_labels, endings, is_linearizable, is_sequential }
+        Consistency { history, is_linearizable, is_sequential }
     }
 }
 

@@ -1,20 +1,21 @@
-//! Invariants, goals and verdicts.
+//! Invariants and verdicts.
 //!
 //! In the request log, a stale read is degraded, unless linearizability is promised.
 
 mod changes;
 pub mod fork;
 pub mod history;
+mod readings;
 pub mod replicas;
 
 use std::rc::Rc;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_sim::linearizability::{ClientHistory, RequestRecord};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Fact, FieldType, FieldTypes, LabContent, Metric, NodeId,
-    Outcome, Phrase, Request, RequestLog, Span, Spec, Time, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, FieldType, FieldTypes, NodeId, Outcome, Phrase, Request,
+    RequestLog, Span, Spec, Time, World, phrase,
 };
 
 use crate::protocol::client::TIMEOUT;
@@ -24,6 +25,7 @@ use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
 use fork::Forks;
 use history::History;
+pub use readings::READINGS;
 use replicas::{Replicas, executed};
 
 const SAME_VALUE: &str = "same-changes-same-value";
@@ -47,20 +49,6 @@ pub static INVARIANTS: &[Definition] = &[
         means: "A CRDT reflects every change that has reached it, exactly once.",
     },
 ];
-
-goals! {
-    Converged: "Both replicas have received the same changes and hold the same value.",
-    Intact: "No merge has overwritten a change, and no crash has erased one that was confirmed to a client.",
-    SingleCopy: "No answer is known to violate linearizability.",
-    Sequential: "No answer is known to violate sequential consistency. Histories of up to 200 requests are checked.",
-    NotOversold: "No more tickets have been sold than exist.",
-    AdditionWins: "Both replicas keep an item, because its last removal had not seen an earlier addition.",
-}
-
-pub static SELECTORS: &[Definition] = &[Definition {
-    name: "behind",
-    means: "The first replica that lacks a change that the other one has.",
-}];
 
 #[derive(Clone)]
 pub struct ConflictsSpec {
@@ -106,14 +94,14 @@ impl ConflictsSpec {
         }
 
         if self.applies(NOTHING_LOST, world) && replica.is_damaged() {
-            let value = replica.value.read(data).label();
-            let expected = replica.changes.expected().read(data).label();
-            let why = tr!("{id} holds “{value}”, but its changes give “{expected}”");
+            let value = replica.value.read(data).phrase();
+            let expected = replica.changes.expected().read(data).phrase();
+            let why = phrase!("{id} holds “{value}”, but its changes give “{expected}”");
             return Err(Broken { invariant: NOTHING_LOST, why });
         }
         if self.replicas.have_same_changes() && !self.replicas.have_same_value() {
-            let [one, other] = self.replicas.now.each_ref().map(|it| it.value.read(data).label());
-            let why = tr!("after the same changes, n1 holds “{one}” and n2 holds “{other}”");
+            let [one, other] = self.replicas.now.each_ref().map(|it| it.value.read(data).phrase());
+            let why = phrase!("after the same changes, n1 holds “{one}” and n2 holds “{other}”");
             return Err(Broken { invariant: SAME_VALUE, why });
         }
         Ok(())
@@ -151,9 +139,9 @@ impl ConflictsSpec {
 
         match client.answer.filter(|_| needs_check && self.applies(LINEARIZABLE, world)) {
             Some(answer) if self.history.consistency().is_linearizable == Some(false) => {
-                let why = tr!(
+                let why = phrase!(
                     "{id} got “{answer}”, which a single copy could not have answered",
-                    answer = answer.label()
+                    answer = answer.phrase()
                 );
                 Err(Broken { invariant: LINEARIZABLE, why })
             }
@@ -163,8 +151,6 @@ impl ConflictsSpec {
 }
 
 impl Spec<Node> for ConflictsSpec {
-    const CONTENT: LabContent = faultline_kit::content!().with_tempo(Span::from_ms(1_000));
-
     const FIELD_TYPES: FieldTypes = &[("request", FieldType::Text), ("answer", FieldType::Text)];
 
     fn new(world: &World<Node>) -> ConflictsSpec {
@@ -221,12 +207,12 @@ impl Spec<Node> for ConflictsSpec {
     fn record(&mut self, world: &World<Node>, log: &mut RequestLog) {
         let lost = self.replicas.lost();
         let oversold = self.oversold(world);
-        log.set_damage(lost.into(), || {
-            trn!(lost, "1 accepted change was lost", "{lost} accepted changes were lost")
-        });
+        let loss =
+            || phrase!([lost] "1 accepted change was lost", "{lost} accepted changes were lost");
+        log.set_damage(lost.into(), loss);
 
         if oversold > 0 && lost == 0 && executed(world).is_some() {
-            log.report_damage(tr!("more tickets were sold than exist"));
+            log.report_damage(phrase!("more tickets were sold than exist"));
         }
 
         let Some(id) = world.last().node.filter(|id| !REPLICAS.contains(id)) else { return };
@@ -263,45 +249,15 @@ impl Spec<Node> for ConflictsSpec {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let first = &self.replicas.now[0];
-        Some(match Goal::named(goal)? {
-            Goal::Converged => self.replicas.have_converged(),
-            Goal::Intact => self.replicas.lost() == 0,
-            Goal::SingleCopy => self.history.consistency().is_linearizable != Some(false),
-            Goal::Sequential => self.history.consistency().is_sequential != Some(false),
-            Goal::NotOversold => self.oversold(world) == 0,
-            Goal::AdditionWins => {
-                self.replicas.have_converged()
-                    && first.changes.survivor().is_some_and(|it| first.value.cart.has(it))
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, _: &World<Node>) -> Option<NodeId> {
-        REPLICAS.into_iter().find(|id| selector == "behind" && self.is_behind(side_of(*id)))
-    }
-
     fn beliefs(&self, _: &World<Node>, _: NodeId) -> Vec<Belief> {
         Vec::new()
     }
 
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        let metric = |name, value| Metric { name, unit: "", value };
-        vec![
-            metric(msg!("finished requests"), self.history.finished.len() as u64),
-            metric(msg!("stale reads"), self.history.stale_reads),
-            metric(msg!("accepted changes lost"), self.replicas.lost().into()),
-        ]
-    }
-
     fn is_undecided(&self, claim: &str) -> bool {
-        match Goal::named(claim) {
-            Some(Goal::Sequential) => self.history.consistency().is_sequential.is_none(),
-            goal => {
-                (goal == Some(Goal::SingleCopy) || claim == LINEARIZABLE)
-                    && self.history.consistency().is_linearizable.is_none()
-            }
+        match claim {
+            "sequential" => self.history.consistency().is_sequential.is_none(),
+            "single-copy" | LINEARIZABLE => self.history.consistency().is_linearizable.is_none(),
+            _ => false,
         }
     }
 
@@ -310,7 +266,7 @@ impl Spec<Node> for ConflictsSpec {
     }
 
     fn client_history(&self) -> Option<ClientHistory> {
-        Some(self.history.consistency().history.clone()).filter(|it| it.total > 0)
+        Some(self.history.timeline().history).filter(|it| it.total > 0)
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -323,9 +279,5 @@ impl Spec<Node> for ConflictsSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claims(self, world, requests)
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(self, name, arguments, world)
     }
 }

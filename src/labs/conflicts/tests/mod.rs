@@ -127,7 +127,8 @@ fn a_conflict_can_be_replayed_under_every_policy() {
         session.seek_time(Time(30_000_000));
         assert_eq!(CheckedHeadline::of(&LAB, session.run(), &session.scene()).id, headline);
         let cart = Shop { cart: Cart::of(items), sold: 0 }.read(Data::Cart).to_string();
-        assert_eq!(session.run().fact("stored", &[REPLICAS[0].into()]), Some(cart.into()));
+        let stored = LAB.readings.iter().find(|it| it.name == "stored").unwrap();
+        assert_eq!(session.run().read(stored, &[REPLICAS[0].into()]), Some(cart.into()));
         assert!(session.inputs().all(|it| !it.is_scripted()));
     }
 }

@@ -1,11 +1,9 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, Outcome, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, Outcome, RequestLog, World, claim};
 
 use crate::protocol::config::{Data, Policy};
 use crate::protocol::node::{CLIENTS, Node, REPLICAS, side_of};
-use crate::protocol::shop::{Command, Item};
-use crate::spec::replicas::disk_of;
 use crate::spec::{ConflictsSpec, is_split};
 
 pub fn claims(spec: &ConflictsSpec, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
@@ -121,51 +119,4 @@ fn split_claim(spec: &ConflictsSpec, world: &World<Node>) -> Option<Claim> {
         Some(read) => Some(claim!(stale_read, client = read.operation.op.client)),
         None => (!spec.replicas.have_same_value()).then(|| claim!(diverged)),
     }
-}
-
-pub fn fact(
-    spec: &ConflictsSpec,
-    name: &str,
-    arguments: &[Fact],
-    world: &World<Node>,
-) -> Option<Fact> {
-    let config = world.config();
-    let history = &spec.history;
-    let node = arguments.first().and_then(Fact::node);
-    let item = || arguments.get(1)?.text()?.parse::<Item>().ok();
-    let value = || Some(disk_of(world, node?).map(|disk| disk.state.value()).unwrap_or_default());
-
-    let has_sent = |command| {
-        let mut all =
-            history.finished.iter().chain(history.pending.iter().flatten()).map(|it| &it.operation);
-        all.any(|it| Some(it.op.client) == node && it.act.command == command)
-    };
-
-    let last_outcome = || {
-        history
-            .finished
-            .iter()
-            .rfind(|it| Some(it.operation.op.client) == node)
-            .map(|it| it.outcome)
-    };
-
-    Some(match name {
-        "policy" => Policy::WORDS[config.policy as usize].into(),
-        "data" => Data::WORDS[config.data as usize].into(),
-        "stock" => config.stock.into(),
-        "sales" => spec.replicas.sales.into(),
-        "stored" => value()?.read(config.data).to_string().into(),
-        "counted" => value()?.sold.into(),
-        "in-cart" => value()?.cart.has(item()?).into(),
-        "asked-to-add" => has_sent(Command::Add(item()?)).into(),
-        "asked-to-remove" => has_sent(Command::Remove(item()?)).into(),
-        "got-no-reply" => (history.outcomes[side_of(node?)] == Some(Outcome::Unanswered)).into(),
-        "was-refused" => (last_outcome() == Some(Outcome::Refused)).into(),
-        "change-refused" => history.is_change_refused[side_of(node?)].into(),
-        "read-stale" => (last_outcome() == Some(Outcome::Degraded)).into(),
-        "merged-concurrent" => {
-            spec.forks.conflict.as_ref().is_some_and(|it| it.is_concurrent()).into()
-        }
-        _ => return None,
-    })
 }

@@ -14,7 +14,7 @@ const UPRIGHT: [Rect; 2] = [xywh(4.0, 335.0, 350.0, 104.0), xywh(11.0, 341.0, 33
 
 pub fn draw(facts: &Facts, sheet: &mut Sheet) {
     let [card, bars] = sheet.pick(WIDE, COMPACT, UPRIGHT);
-    let mut history = facts.consistency.history.clone();
+    let mut history = facts.timeline.history.clone();
     if !sheet.is_revealed() || !sheet.shows("linearizable") {
         history.finding = Finding::Undecided;
     }
@@ -23,14 +23,13 @@ pub fn draw(facts: &Facts, sheet: &mut Sheet) {
         history
             .bars
             .iter_mut()
-            .zip(&facts.consistency.short_labels)
+            .zip(&facts.timeline.short_labels)
             .for_each(|(bar, short)| bar.label.clone_from(short));
     }
 
     sheet.part(&["history"], card, |sheet| {
         sheet.card(card, Tone::Plain);
-        let shown =
-            sheet.history_with_endings(bars, &history, &CLIENTS, &facts.consistency.endings);
+        let shown = sheet.history_with_endings(bars, &history, &CLIENTS, &facts.timeline.endings);
         let total = history.total;
         let note = sheet.note_style(Tone::Quiet);
 

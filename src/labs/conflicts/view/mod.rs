@@ -20,7 +20,7 @@ use crate::protocol::shop::Command;
 use crate::protocol::state::State;
 use crate::spec::ConflictsSpec;
 use crate::spec::fork::Fork;
-use crate::spec::history::Consistency;
+use crate::spec::history::{Consistency, Timeline};
 use crate::spec::replicas::Snapshot;
 pub use actions::suggested_actions;
 
@@ -51,6 +51,7 @@ pub struct Facts {
     /// Each client's last request, if it has ended and its effect cannot be part of the fork's base.
     last_commands: [Option<Command>; 2],
     consistency: Rc<Consistency>,
+    timeline: Timeline,
 }
 
 impl Facts {
@@ -121,6 +122,7 @@ impl Facts {
                 }
             }),
             consistency: spec.history.consistency().clone(),
+            timeline: spec.history.timeline(),
         }
     }
 
