@@ -99,14 +99,13 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "served",
     promises: &[
         Promise::new("Make a client read a stale value", "fresh")
             .with_effect_delay(Span::from_secs(10)),
         Promise::new("Lose a confirmed write", "nothing-lost").relying_on(Assumption::DisksSurvive),
     ],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["write", "read"])],
     scenarios: content::SCENARIOS,
@@ -127,6 +126,8 @@ pub static LAB: Lab = Lab {
         ("done=set session on", "clients now use sessions"),
         ("done=set session off", "clients no longer use sessions"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     studies: &[Study {
         title: "What a failover loses",

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use faultline_sim::{NodeId, tr};
+use faultline_sim::{NodeId, Phrase, phrase};
 
 /// Identifies a write. A greater version is newer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,12 +17,12 @@ pub struct Version {
 }
 
 impl Version {
-    /// Names the write in the reader's language.
-    pub fn label(self) -> String {
+    /// Returns the name of the write.
+    pub fn label(self) -> Phrase {
         match self.client {
-            0 | 1 => self.number.to_string(),
+            0 | 1 => Phrase::verbatim(self.number.to_string()),
             // Translators: the number of a write, and the id of its client, as in "5 of c2".
-            client => tr!("{number} of c{client}", number = self.number),
+            client => phrase!("{number} of c{client}", number = self.number),
         }
     }
 

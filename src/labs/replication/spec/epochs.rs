@@ -1,7 +1,7 @@
 //! Tracks the writes that each epoch's primary has confirmed, and the writes that were lost in failovers. Only the
 //! invariant checks use this history; the nodes cannot see it.
 
-use faultline_sim::{Broken, NodeId, tr, trn};
+use faultline_sim::{Broken, NodeId, phrase};
 
 use crate::protocol::log::{Log, Version};
 use crate::protocol::replica::Replica;
@@ -101,7 +101,7 @@ impl EpochHistory {
         let reports = epoch.state_report_count;
         let before = epoch.primary.replace(id);
         if let Some(other) = before.filter(|other| *other != id) {
-            let why = tr!("{other} leads epoch {number}, and so does {id}");
+            let why = phrase!("{other} leads epoch {number}, and so does {id}");
             return Err(Broken { invariant: "one-writer-an-epoch", why });
         }
         if number <= self.newest_epoch {
@@ -121,8 +121,8 @@ impl EpochHistory {
             return Ok(lost);
         }
 
-        let why = trn!(
-            replicas - reports + 1,
+        let why = phrase!(
+            [replicas - reports + 1]
             "{holders} replicas had write {must_survive}, {reports} of {replicas} were asked, but {id} \
              has only {common}",
             "{holders} replicas had write {must_survive}, {reports} of {replicas} were asked, but {id} \
@@ -156,8 +156,8 @@ impl EpochHistory {
 
         let has = log.write_count();
         let common = log.common_prefix_len(&self.primary_log);
-        let why = trn!(
-            has,
+        let why = phrase!(
+            [has]
             "{id} has {has} writes, and its primary has only {common} of them",
             "{id} has {has} writes, and its primary has only {common} of them"
         );
@@ -192,10 +192,11 @@ impl EpochHistory {
             return Ok(new);
         }
 
-        let why = trn!(
-            replicas,
+        let why = phrase!(
+            [replicas]
             "{replicas} replicas have confirmed write {version}, and epoch {newest} has begun without it",
-            "{replicas} replicas have confirmed write {version}, and epoch {newest} has begun without it"
+            "{replicas} replicas have confirmed write {version}, and epoch {newest} has begun without it",
+            version = version.label()
         );
         Err(Broken { invariant: "confirmed-survives", why })
     }

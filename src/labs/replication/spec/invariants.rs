@@ -2,7 +2,7 @@
 
 use faultline_kit::Definition;
 use faultline_sim::world::StepKind;
-use faultline_sim::{Broken, NodeId, Time, World, tr};
+use faultline_sim::{Broken, NodeId, Time, World, phrase};
 
 use super::{CompletedRead, ReplicationSpec, StaleRead};
 use crate::protocol::client::Client;
@@ -183,7 +183,7 @@ impl ReplicationSpec {
             return Ok(());
         }
 
-        let why = tr!(
+        let why = phrase!(
             "writes {other} and {version} were both confirmed, and {waited_for} + {writes_to} is more than {replicas}",
             other = other.label(),
             version = version.label()
@@ -238,7 +238,7 @@ impl ReplicationSpec {
         self.last_read = Some(last);
         if is_older(met) {
             let waited_for = replicas - asked + 1;
-            let why = tr!(
+            let why = phrase!(
                 "{id} asked {asked} of {replicas} replicas and got {result}, although {waited_for} had confirmed {met}",
                 result = result.label(),
                 met = met.label()
@@ -247,7 +247,7 @@ impl ReplicationSpec {
         }
 
         if world.config().session && is_older(known) {
-            let why = tr!(
+            let why = phrase!(
                 "{id} has read {result} after it had seen {known}",
                 result = result.label(),
                 known = known.label()

@@ -1,18 +1,16 @@
-//! Goals and metrics. Unlike the nodes, the observer knows every confirmed write and which replicas have
-//! stored each write.
+//! The observer of a run. Unlike the nodes, it knows every confirmed write and which replicas have stored each write.
 
 pub mod epochs;
 mod history;
 mod invariants;
+mod readings;
 
-use faultline_kit::{Definition, goals};
 use faultline_sim::linearizability::{ClientHistory, RequestRecord};
 use faultline_sim::stage::{Drawing, Stage};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Outcome, Phrase, Request, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr,
-    trn,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome, Phrase,
+    Request, RequestLog, Span, Spec, Time, Value, World, phrase,
 };
 
 use crate::protocol::client::Client;
@@ -25,33 +23,7 @@ use crate::protocol::rules::Rule;
 use crate::view::{self, headlines};
 use epochs::EpochHistory;
 pub use invariants::INVARIANTS;
-
-goals! {
-    Served: "Every client gets its answers in time.",
-    Fresh: "The last read of every client found the newest confirmed write.",
-    OwnWrites: "The last read of every client included its own writes.",
-    NeverBack: "No client's last read was older than the one before.",
-    NothingLost: "No confirmed write is lost.",
-    NoConflict: "No two confirmed writes have the same number.",
-    Everywhere: "Every replica is up and has the newest confirmed write.",
-    Led: "There is exactly one primary.",
-    BearsACrash: "A replica is down, and every client gets its answers in time.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "primary", means: "The primary of the newest epoch." },
-    Definition {
-        name: "rival",
-        means: "A replaced primary that still believes it is the primary.",
-    },
-    Definition {
-        name: "behind",
-        means: "The first replica that does not have the newest confirmed write.",
-    },
-    Definition { name: "oldest", means: "The replica with the oldest data." },
-    Definition { name: "second-oldest", means: "The replica with the second-oldest data." },
-    Definition { name: "third-oldest", means: "The replica with the third-oldest data." },
-];
+pub use readings::READINGS;
 
 /// How long the headline reports a failover or lost writes after the event.
 const FAILOVER_NOTICE_DURATION: Span = Span::from_secs(5);
@@ -120,8 +92,6 @@ pub struct ReadHistory {
 }
 
 impl Spec<Node> for ReplicationSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[("read", FieldType::Number)];
 
     fn new(world: &World<Node>) -> ReplicationSpec {
@@ -233,7 +203,7 @@ impl Spec<Node> for ReplicationSpec {
                     if asked + writes_to <= all {
                         log.answer_flawed(
                             read,
-                            tr!("quorums of {asked} and {writes_to} need not overlap"),
+                            phrase!("quorums of {asked} and {writes_to} need not overlap"),
                         )
                     } else {
                         log.answer(read, Outcome::Wrong)
@@ -249,46 +219,6 @@ impl Spec<Node> for ReplicationSpec {
     fn settle(&self, world: &World<Node>) -> Span {
         let config = world.config();
         config.write.max(config.read) + config.write_retry_timeout() + config.retry
-    }
-
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let every = |is: fn(&ReadHistory) -> bool| !self.read_histories.iter().any(is);
-        Some(match Goal::named(goal)? {
-            Goal::Served => are_all_clients_served(world),
-            Goal::Fresh => every(|reader| reader.was_last_read_stale),
-            Goal::OwnWrites => every(|reader| reader.missed_own_write),
-            Goal::NeverBack => every(|reader| reader.violated_monotonic_reads),
-            Goal::NothingLost => self.lost_writes == 0,
-            Goal::NoConflict => self.conflict.is_none(),
-            Goal::Everywhere => {
-                let up = |id: &NodeId| world.condition(*id) == Some(Condition::Up);
-                let mut replicas = world.roster().all('n').iter();
-                replicas.all(|id| up(id) && !self.lacks_newest_confirmed_write(*id, world))
-            }
-            Goal::Led => writable_replicas(world).count() == 1,
-            Goal::BearsACrash => {
-                let mut replicas = world.roster().all('n').iter();
-                let is_down = |id: &NodeId| world.condition(*id) == Some(Condition::Down);
-                replicas.any(is_down) && are_all_clients_served(world)
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        match selector {
-            "primary" => self.primary(world),
-            "rival" => writable_replicas(world).find(|id| !self.epochs.is_current_primary(*id)),
-            "oldest" => replicas_oldest_first(world).first().copied(),
-            "second-oldest" => replicas_oldest_first(world).get(1).copied(),
-            "third-oldest" => replicas_oldest_first(world).get(2).copied(),
-            "behind" => world
-                .roster()
-                .all('n')
-                .iter()
-                .copied()
-                .find(|id| self.lacks_newest_confirmed_write(*id, world)),
-            _ => None,
-        }
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
@@ -319,20 +249,6 @@ impl Spec<Node> for ReplicationSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(self, world, requests).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(self, name, arguments, world)
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
-        let metric = |name, value| Metric { name, unit: "", value };
-        vec![
-            metric(msg!("confirmed writes"), self.newest_confirmed().number),
-            metric(msg!("confirmed writes lost"), self.lost_writes),
-            metric(msg!("reads"), self.read_count),
-            metric(msg!("outdated reads"), self.stale_read_count),
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -382,9 +298,9 @@ impl ReplicationSpec {
     }
 
     /// Describes the loss, for example "100 confirmed writes are lost".
-    pub fn describe_loss(&self) -> String {
-        trn!(
-            self.lost_writes,
+    pub fn describe_loss(&self) -> Phrase {
+        phrase!(
+            [self.lost_writes]
             "1 confirmed write is lost",
             "{lost} confirmed writes are lost",
             lost = self.lost_writes

@@ -48,7 +48,7 @@ fn writes_lost_at_failover(write_quorum: u64, crash_ms: u64) -> u64 {
     run_for(&mut run, crash_ms);
     run.apply(&Input::Crash(NodeId::server(1))).unwrap();
     run_for(&mut run, 3_000);
-    assert_eq!(run.holds("led"), Some(true));
+    assert_eq!(run.as_dyn().holds("led"), Some(true));
     metric(&run, "confirmed writes lost")
 }
 
@@ -113,7 +113,7 @@ fn two_writes_conflict_exactly_when_2w_is_at_most_n() {
             }
 
             run_for(&mut run, 2_000);
-            let conflict = run.holds("no-conflict") == Some(false);
+            let conflict = run.as_dyn().holds("no-conflict") == Some(false);
             assert_eq!(conflict, 2 * write_quorum <= nodes, "N = {nodes}, W = {write_quorum}");
         }
     }
@@ -153,7 +153,7 @@ fn only_sessions_guarantee_read_your_writes_and_monotonic_reads() {
             for (guarantees_held, goal) in
                 guarantees_held.iter_mut().zip(["own-writes", "never-back"])
             {
-                *guarantees_held &= run.holds(goal) == Some(true);
+                *guarantees_held &= run.as_dyn().holds(goal) == Some(true);
             }
         }
         guarantees_held

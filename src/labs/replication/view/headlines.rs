@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Time, World, claim};
+use faultline_sim::{Claim, NodeId, RequestLog, Time, World, claim};
 
 use super::{STALE_READ_NOTICE_DURATION, is_connected};
 use crate::protocol::message::MANAGER;
@@ -150,43 +150,5 @@ fn crash_risk_claim(spec: &ReplicationSpec, world: &World<Node>) -> Option<Claim
     Some(match others.map(|it| spec.epochs.writes_lost_if_promoted(&it.durable.log)).min()? {
         0 => claim!(crash_loses_nothing, primary),
         _ => claim!(crash_loses_writes, primary),
-    })
-}
-
-/// Returns the facts that the conditions ask for.
-pub fn fact(
-    spec: &ReplicationSpec,
-    name: &str,
-    arguments: &[Fact],
-    world: &World<Node>,
-) -> Option<Fact> {
-    Some(match name {
-        "unavailable" => unavailable_replicas(world).into(),
-        "has-primary" => world.config().primary.into(),
-        "write-quorum" => world.config().effective_write_quorum().into(),
-        "read-quorum" => world.config().effective_read_quorum().into(),
-        "acknowledgements" => spec.last_quorum_write.1.len().into(),
-        "newest-confirmed" => spec.newest_confirmed().number.into(),
-        "holders-of-newest" => {
-            let holds = |id: &NodeId| {
-                replica(world, *id)
-                    .is_some_and(|it| it.durable.log.contains(spec.newest_confirmed()))
-            };
-            Fact::Nodes(world.roster().all('n').iter().copied().filter(holds).collect())
-        }
-        "answered-newest" => {
-            let answers = spec.last_read.as_ref()?.answers.iter();
-            Fact::Nodes(
-                answers.filter(|it| it.1 == spec.newest_confirmed()).map(|it| it.0).collect(),
-            )
-        }
-        "conflicting-number" => spec.conflict?.1.number.into(),
-        "lost-writes" => spec.lost_writes.into(),
-        "since-takeover" => world.now().since(spec.last_takeover_at).into(),
-        "last-read" => {
-            let index = usize::from(arguments.first()?.node()?.number()) - 1;
-            spec.read_histories.get(index)?.last_result.number.into()
-        }
-        _ => return None,
     })
 }
