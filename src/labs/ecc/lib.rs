@@ -101,12 +101,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::records::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-right",
     promises: &[
         Promise::new("Make a client accept a wrong value", "nobody-misled").with_actions(&["flip"])
     ],
-    selectors: spec::SELECTORS,
     commands: message::Command::DEFINITIONS,
     faults: message::Fault::DEFINITIONS,
     targets: &[
@@ -142,6 +141,8 @@ pub static LAB: Lab = Lab {
         ("done=scrub", "{0} is told to check all records"),
         ("done=set flips_a_minute", "the rate of random flips is now {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

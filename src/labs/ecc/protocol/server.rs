@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_kit::records::{Answer, Number, Request};
 use faultline_kit::{NodeRole, fire};
-use faultline_sim::{Cx, NodeId, Span, exactly, tr};
+use faultline_sim::{Cx, NodeId, Span, exactly, phrase};
 
 use super::bits::Bits;
 use super::code::{DecodeResult, RecordLabel};
@@ -257,7 +257,7 @@ impl Server {
             }
             DecodeResult::Corrected(value, position) => {
                 self.corrected_bits += 1;
-                cx.detect_fault(None, tr!("the code finds a wrong bit in record {record}"));
+                cx.detect_fault(None, phrase!("the code finds a wrong bit in record {record}"));
                 fire!(cx, CorrectBit, record, position, value);
                 if !cx.config().has(Flaw::NoWriteBack) {
                     let stored = self.record_mut(record);

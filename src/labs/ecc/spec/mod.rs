@@ -1,15 +1,17 @@
-//! Invariants, goals and metrics. The observer knows each record's correct value, and checks every read against it.
+//! The invariants. The observer knows each record's correct value, and checks every read against it.
+
+mod readings;
 
 use std::collections::BTreeSet;
 
+use faultline_kit::Definition;
 use faultline_kit::records::{Client, Number, Truth};
-use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::Panel;
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Phrase, RequestLog,
+    Span, Spec, Time, Value, World, msg, phrase,
 };
 
 use faultline_sim::world::StepKind;
@@ -20,6 +22,7 @@ use crate::protocol::node::{Node, SERVER};
 use crate::protocol::server::{RecordEvent, Server};
 use crate::view::headlines;
 use crate::view::{Facts, actions};
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -37,17 +40,6 @@ pub static INVARIANTS: &[Definition] = &[
                 one.",
     },
 ];
-
-goals! {
-    AllRight: "Every record can be read correctly.",
-    Unharmed: "No bit of any record is wrong.",
-    NobodyMisled: "So far, no client has received a wrong value as if it were right.",
-}
-
-pub static SELECTORS: &[Definition] = &[Definition {
-    name: "harmed",
-    means: "The server, while a bit of one of its records is wrong.",
-}];
 
 pub const CLIENT: NodeId = NodeId::client(1);
 
@@ -114,8 +106,6 @@ pub enum Damage {
 }
 
 impl Spec<Node> for EccSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes =
         &[("record", FieldType::Number), ("value", FieldType::NumberOr("damaged"))];
 
@@ -203,19 +193,6 @@ impl Spec<Node> for EccSpec {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::AllRight => self.all_records_readable(world),
-            Goal::Unharmed => self.records.iter().all(|record| record.wrong_bit_count == 0),
-            Goal::NobodyMisled => self.ground_truth.wrong_answers() == 0,
-        })
-    }
-
-    fn find(&self, selector: &str, _world: &World<Node>) -> Option<NodeId> {
-        let harmed = self.records.iter().any(|record| record.wrong_bit_count > 0);
-        (selector == "harmed" && harmed).then_some(SERVER)
-    }
-
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
         if node != CLIENT {
             return Vec::new();
@@ -238,21 +215,6 @@ impl Spec<Node> for EccSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(self, world, requests).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(self, name, arguments, world)
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let (corrected, refused) = live_server(world)
-            .map_or((0, 0), |server| (server.corrected_bits, server.uncorrectable_reads));
-        let metric = |name, value| Metric { name, unit: "", value };
-        vec![
-            metric(msg!("bits corrected"), corrected),
-            metric(msg!("found damaged, beyond correction"), refused),
-            metric(msg!("wrong values handed out"), self.ground_truth.wrong_answers()),
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -426,13 +388,13 @@ impl EccSpec {
         let wrong = known.wrong_bit_count;
         let value = known.value;
         let why = match reading {
-            DecodeResult::Clean(read) => tr!(
+            DecodeResult::Clean(read) => phrase!(
                 "record {record} is {value} (wrong bits: {wrong}), but the server reads it as {read}"
             ),
-            DecodeResult::Corrected(read, position) => tr!(
+            DecodeResult::Corrected(read, position) => phrase!(
                 "record {record} is {value} (wrong bits: {wrong}), but the server reads it as {read}, after correcting bit {position}"
             ),
-            DecodeResult::Damaged => tr!(
+            DecodeResult::Damaged => phrase!(
                 "record {record} is {value} (wrong bits: {wrong}), but the server reads it as damaged"
             ),
         };

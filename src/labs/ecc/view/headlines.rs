@@ -1,8 +1,8 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Fact, NodeId, RequestLog, Span, World, claim};
+use faultline_sim::{Claim, NodeId, RequestLog, Span, World, claim};
 
-use crate::protocol::code::{DecodeResult, RecordLabel};
+use crate::protocol::code::DecodeResult;
 use crate::protocol::node::{Node, SERVER};
 use crate::spec::{Damage, EccSpec, live_server};
 
@@ -79,35 +79,4 @@ fn damage_claim(spec: &EccSpec, world: &World<Node>) -> Option<Claim> {
             (*stored == read.bits).then(|| claim!(flips_undetected, record, bits, written, got))
         }
     }
-}
-
-/// Returns the facts that the conditions ask for, each about one record. The bits in memory are decoded again.
-pub fn fact(spec: &EccSpec, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-    let config = world.config();
-    if name == "corrects" {
-        return Some(config.can_correct().into());
-    }
-    let [Fact::Number(record)] = arguments else { return None };
-
-    let record_number = u8::try_from(*record).ok()?;
-    let index = usize::from(record_number).checked_sub(1)?;
-    let known = spec.records.get(index)?;
-    let stored = &live_server(world)?.records[index];
-    Some(match name {
-        "written" => known.value.to_string().into(),
-        "reads-as" => {
-            let label = RecordLabel { record_number, write_number: stored.write_number };
-            let value = config.decode(&mut stored.bits.clone(), label).value();
-            value.map_or("error".into(), |value| value.to_string()).into()
-        }
-        "wrong-bits" => stored.bits.differences(&known.expected_bits).len().into(),
-        "was-read" => known.damaged_read.is_some().into(),
-        "wrong-bits-when-read" => {
-            let read = known.damaged_read.as_ref();
-            read.map_or(0, |read| read.bits.differences(&known.expected_bits).len()).into()
-        }
-        "misread-and-rewritten" => (known.was_misread && known.was_overwritten).into(),
-        "tampered" => known.is_tampered.into(),
-        _ => return None,
-    })
 }
