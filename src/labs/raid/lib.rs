@@ -94,12 +94,11 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: faultline_kit::join!(include_str!("protocol/rules.txt"), faultline_kit::records::RULES),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "all-there",
     promises: &[Promise::new("Lose a record for good", "all-there")
         .with_actions(&["lose-sector", "flip", "lie", "crash"])
         .with_failure_description("too few chunks are left to compute a record")],
-    selectors: spec::SELECTORS,
     commands: message::Command::DEFINITIONS,
     faults: message::Fault::DEFINITIONS,
     targets: &[
@@ -129,6 +128,8 @@ pub static LAB: Lab = Lab {
         ("done=read", "{0} asks for record {1}"),
         ("done=write", "{0} asks to write {2} to record {1}"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     start,
     ..Lab::EMPTY

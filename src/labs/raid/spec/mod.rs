@@ -1,16 +1,17 @@
-//! Invariants, goals and metrics. The observer knows each record's correct value and the actual contents of the disks.
+//! The invariants. The observer knows each record's correct value and the actual contents of the disks.
 
 pub mod health;
+mod readings;
 
 use std::rc::Rc;
 
+use faultline_kit::Definition;
 use faultline_kit::records::{Client, Request, Truth};
-use faultline_kit::{Definition, goals};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Panel, Phrase, RequestLog, Span, Spec, Time, Value, World, msg, phrase, tr, trn,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Panel, Phrase,
+    RequestLog, Span, Spec, Time, Value, World, phrase,
 };
 
 use faultline_sim::world::StepKind;
@@ -22,6 +23,7 @@ use crate::protocol::node::{Durable, Node};
 use crate::view::headlines;
 use crate::view::{Facts, actions};
 use health::ArrayHealth;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -32,18 +34,6 @@ pub static INVARIANTS: &[Definition] = &[
         name: "keeps-what-it-can",
         means: "No record is declared lost while enough chunks are intact to compute it.",
     },
-];
-
-goals! {
-    AllThere: "No record is lost, or every lost one has been written again.",
-    Whole: "Every disk is up and has all of its chunks.",
-    BearsARack: "If any one rack fails, every record can still be read from the other disks.",
-    Served: "The client gets every record that it reads.",
-}
-
-pub static SELECTORS: &[Definition] = &[
-    Definition { name: "out", means: "The first disk that the array has marked as failed." },
-    Definition { name: "rebuilding", means: "The first disk that is up and still lacks chunks." },
 ];
 
 pub const CLIENT: NodeId = NodeId::client(1);
@@ -65,8 +55,6 @@ pub struct RaidSpec {
 }
 
 impl Spec<Node> for RaidSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes =
         &[("record", FieldType::Number), ("value", FieldType::NumberOr("lost"))];
 
@@ -150,53 +138,11 @@ impl Spec<Node> for RaidSpec {
         }
         let lost = self.was_lost.iter().filter(|was_lost| **was_lost).count() as u64;
         // The count omits records that were overwritten before the array noticed their loss.
-        log.set_damage(lost, || tr!("some stored data was lost").into());
+        log.set_damage(lost, || phrase!("some stored data was lost"));
     }
 
     fn settle(&self, _world: &World<Node>) -> Span {
         Span::from_secs(1)
-    }
-
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let known = running_array(world).map(|array| &array.durable);
-        Some(match Goal::named(goal)? {
-            Goal::AllThere => known.is_some_and(|durable| !durable.lost_records.contains(&true)),
-            Goal::Whole => known.is_some_and(|durable| {
-                durable.disks.iter().all(|disk| disk.is_up && !disk.stale_stripes.contains(&true))
-            }),
-            Goal::BearsARack => {
-                let config = world.config();
-                let disks = world.roster().all('d');
-                let available: Vec<NodeId> =
-                    disks.iter().copied().filter(|it| is_up_and_rebuilt(world, *it)).collect();
-                let survives = |rack| {
-                    let gone =
-                        |disk: &NodeId| config.rack_of(*disk) == rack || !available.contains(disk);
-                    let gone: Vec<NodeId> = disks.iter().copied().filter(gone).collect();
-                    config.survives_loss_of(config.code(), &gone)
-                };
-
-                (1..=config.racks).all(survives)
-            }
-            Goal::Served => {
-                !self
-                    .expected_values
-                    .service(world.now(), world.config().client_settings().patience)
-                    .failed
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        let disks = &running_array(world)?.durable.disks;
-        let index = match selector {
-            "out" => disks.iter().position(|disk| !disk.is_up),
-            "rebuilding" => {
-                disks.iter().position(|disk| disk.is_up && disk.stale_stripes.contains(&true))
-            }
-            _ => None,
-        };
-        index.map(|index| NodeId::new('d', index as u8 + 1))
     }
 
     fn beliefs(&self, world: &World<Node>, node: NodeId) -> Vec<Belief> {
@@ -218,22 +164,6 @@ impl Spec<Node> for RaidSpec {
 
     fn claims(&self, world: &World<Node>, requests: &RequestLog) -> Vec<Claim> {
         headlines::claim(world, requests).into_iter().collect()
-    }
-
-    fn fact(&self, name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(name, arguments, world)
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let Some(array) = running_array(world) else { return Vec::new() };
-        let count = |flags: &[bool]| flags.iter().filter(|flag| **flag).count() as u64;
-        let behind = array.durable.disks.iter().map(|disk| count(&disk.stale_stripes)).sum();
-        let metric = |name, value| Metric { name, unit: "", value };
-        vec![
-            metric(msg!("records lost"), count(&array.durable.lost_records)),
-            metric(msg!("chunks to rebuild"), behind),
-            metric(msg!("chunks computed"), array.reconstruction_count),
-        ]
     }
 
     fn stage(&self, world: &World<Node>) -> Stage {
@@ -314,8 +244,8 @@ impl RaidSpec {
         }
         let returned = value.unwrap_or_default();
         let why = match self.expected_values.value(record) {
-            Some(truth) => tr!("record {record} is {truth}, but the client got {returned}"),
-            None => tr!("record {record} was never {returned}, but the client got that value"),
+            Some(truth) => phrase!("record {record} is {truth}, but the client got {returned}"),
+            None => phrase!("record {record} was never {returned}, but the client got that value"),
         };
         Err(Broken { invariant: "never-wrong", why })
     }
@@ -344,8 +274,8 @@ impl RaidSpec {
         match code.recovery_equation(block, &intact) {
             None => Ok(()),
             Some(_) => {
-                let why = trn!(
-                    intact.len(),
+                let why = phrase!(
+                    [intact.len()]
                     "record {record} was declared lost, but {count} intact chunks are enough to compute it",
                     "record {record} was declared lost, but {count} intact chunks are enough to compute it",
                     count = intact.len()

@@ -44,7 +44,7 @@ fn count_survived_disk_pair_failures(scheme: &str) -> (u32, u32) {
             }
             run_for(&mut run, 3_000);
             assert_eq!(run.violations(), []);
-            survived += u32::from(run.holds("served") == Some(true));
+            survived += u32::from(run.as_dyn().holds("served") == Some(true));
             all += 1;
         }
     }
@@ -70,7 +70,7 @@ fn survives_each_rack_failure(params: &[(&str, &str)]) -> Vec<bool> {
         let burning: Vec<NodeId> = disks.into_iter().filter(burns).collect();
         burning.into_iter().for_each(|disk| _ = run.apply(&Input::Crash(disk)).unwrap());
         run_for(&mut run, 3_000);
-        run.holds("served") == Some(true)
+        run.as_dyn().holds("served") == Some(true)
     };
 
     (1..=racks).map(without).collect()
@@ -104,6 +104,6 @@ fn reads_stay_correct_despite_corruption_lost_sectors_or_a_slow_disk() {
         run.apply(&lie()).unwrap();
         run_for(&mut run, 3_000);
         assert_eq!(run.violations(), [], "{fault}");
-        assert_eq!(run.holds("served"), Some(true), "{fault}");
+        assert_eq!(run.as_dyn().holds("served"), Some(true), "{fault}");
     }
 }

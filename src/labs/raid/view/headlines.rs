@@ -1,6 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use super::{is_backlogged, is_connected};
 use crate::protocol::message::{ARRAY, Stripe};
@@ -119,10 +119,6 @@ pub fn claim(world: &World<Node>, requests: &RequestLog) -> Option<Claim> {
     }
 }
 
-fn has_read_only_record(health: &ArrayHealth) -> bool {
-    (1..=health.world.config().record_count()).any(|record| health.is_read_only(record))
-}
-
 /// Returns whether a disk is stopped, dropped or outdated. A cut is not an error until the array notices it.
 fn has_impaired_disk(health: &ArrayHealth) -> bool {
     health.world.roster().all('d').iter().any(|disk| {
@@ -132,50 +128,8 @@ fn has_impaired_disk(health: &ArrayHealth) -> bool {
     })
 }
 
-/// Returns the facts that the conditions ask for. Those with an argument are about a set of disks.
-pub fn fact(name: &str, arguments: &[Fact], world: &World<Node>) -> Option<Fact> {
-    let health = || Some(ArrayHealth { world, durable: &running_array(world)?.durable });
-    if name == "has-read-only-record" {
-        return Some(has_read_only_record(&health()?).into());
-    }
-    let [Fact::Nodes(disks)] = arguments else { return None };
-
-    let config = world.config();
-    let suffice = |disks: &[NodeId]| {
-        (0..config.stripes).all(|stripe| {
-            let holders = disks.iter().filter(|disk| holds_chunk(world, **disk, stripe));
-            let chunks: Vec<usize> =
-                holders.map(|disk| config.chunk_index(stripe, *disk)).collect();
-            config.code().can_recover_all_blocks(&chunks)
-        })
-    };
-
-    let without = |gone: &NodeId| disks.iter().copied().filter(|it| it != gone).collect::<Vec<_>>();
-    let is_complete = |disk: &NodeId| (0..config.stripes).all(|it| holds_chunk(world, *disk, it));
-    Some(match name {
-        "hold-every-record" => suffice(disks).into(),
-        "one-is-needed" => disks.iter().any(|gone| !suffice(&without(gone))).into(),
-        // Unlike `reaches-among`, this does not keep a cut from being appended to the headline.
-        "connected-among" => {
-            Fact::Nodes(disks.iter().copied().filter(|it| is_connected(world, *it)).collect())
-        }
-        "used-among" => {
-            let health = health()?;
-            Fact::Nodes(disks.iter().copied().filter(|it| health.disk_state(*it).is_up).collect())
-        }
-        "has-corrupt-chunk" => {
-            let health = health()?;
-            let disk = *disks.first()?;
-            (0..config.stripes).any(|it| health.has_corrupt_chunk(disk, it)).into()
-        }
-        "complete" => disks.iter().all(is_complete).into(),
-        "code-tolerates" => config.survives_loss_of(config.code(), disks).into(),
-        _ => return None,
-    })
-}
-
 /// Returns whether a disk that the array uses has an intact and current chunk of `stripe`.
-fn holds_chunk(world: &World<Node>, disk: NodeId, stripe: Stripe) -> bool {
+pub fn holds_chunk(world: &World<Node>, disk: NodeId, stripe: Stripe) -> bool {
     let (Some(Node::Disk(state)), Some(array)) = (world.node(disk), running_array(world)) else {
         return false;
     };
