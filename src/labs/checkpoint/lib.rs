@@ -102,13 +102,12 @@ pub static LAB: Lab = Lab {
     variants: variants::VARIANTS,
     rules: include_str!("protocol/rules.txt"),
     invariants: spec::INVARIANTS,
-    goals: spec::GOALS,
+    readings: spec::READINGS,
     recovers_to: "works",
     promises: &[Promise::new("Make the worker repeat half a minute of work", "ahead")
         .with_min_duration(Span::from_secs(30))
         .with_effect_delay(Span::from_secs(80))
         .with_actions(&["die"])],
-    selectors: spec::SELECTORS,
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[
@@ -138,6 +137,8 @@ pub static LAB: Lab = Lab {
         ("done=set mtbf_s", "the mean time between random crashes is now {1}"),
         ("done=set mtbf_s 0", "random crashes are turned off"),
     ],
+    headlines: include_str!("view/headlines.txt"),
+    story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
     studies: STUDIES,
     formulas: &[Formula {

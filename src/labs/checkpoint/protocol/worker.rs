@@ -1,7 +1,7 @@
 //! The worker, which completes one piece of work after another and regularly saves its progress to disk.
 
 use faultline_kit::{NodeRole, fire};
-use faultline_sim::{Cx, NodeId, Span, Time, exactly, tr};
+use faultline_sim::{Cx, NodeId, Span, Time, exactly, phrase};
 
 use super::disk::{Disk, FileName};
 use super::message::{Command, Fault, Msg, Timer};
@@ -152,7 +152,7 @@ impl Worker {
 
     /// Reports the death of the process, which it could not notice itself, and starts a new one.
     fn on_restart_timer(&mut self, cx: &mut Cx<'_, Node>) {
-        let note = tr!("{worker} restarts its dead process", worker = cx.me());
+        let note = phrase!("{worker} restarts its dead process", worker = cx.me());
         // A process that dies by itself has no injected fault.
         if cx.config().failures != Span::ZERO || cx.config().is_printed() {
             cx.report_detection(note.clone());

@@ -1,6 +1,6 @@
 //! The observer's checks of the bank: every snapshot must contain exactly the bank's total.
 
-use faultline_sim::{Broken, Condition, NodeId, World, tr};
+use faultline_sim::{Broken, Condition, NodeId, World, phrase};
 
 use crate::protocol::bank::{Branch, BranchEvent, INITIAL_BALANCE, LocalSnapshot, SnapshotId};
 use crate::protocol::node::{Durable, Node};
@@ -69,6 +69,7 @@ pub fn check_snapshot_total(world: &World<Node>, id: NodeId) -> Result<(), Broke
         return Ok(());
     }
 
-    let why = tr!("snapshot {snapshot_id} contains ${found}, but the bank should have ${total}");
+    let why =
+        phrase!("snapshot {snapshot_id} contains ${found}, but the bank should have ${total}");
     Err(Broken { invariant: "money-kept", why })
 }

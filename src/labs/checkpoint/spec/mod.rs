@@ -1,16 +1,16 @@
-//! Invariants, goals and metrics: whether saved state survives a failure, and how much time is lost.
+//! The observer of a run: whether saved state survives a failure, and how much time is lost.
 
 pub mod audit;
 pub mod history;
+mod readings;
 
-use faultline_kit::{Definition, goals};
+use faultline_kit::Definition;
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::panel::{Curve, Mark, Scale};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
-    Audience, Belief, Broken, Claim, Condition, Fact, FieldType, FieldTypes, LabContent, Metric,
-    NodeId, Outcome, Panel, Phrase, Request, RequestLog, Service, Span, Spec, World, msg, phrase,
-    tr, trn,
+    Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, NodeId, Outcome, Panel,
+    Phrase, Request, RequestLog, Service, Span, Spec, World, msg, phrase,
 };
 
 use faultline_sim::world::StepKind;
@@ -24,6 +24,7 @@ use crate::view::bank::BankFacts;
 use crate::view::headlines::{self, Recovery};
 use crate::view::{Facts, actions};
 use history::History;
+pub use readings::READINGS;
 
 pub static INVARIANTS: &[Definition] = &[
     Definition {
@@ -46,17 +47,6 @@ pub static INVARIANTS: &[Definition] = &[
     },
 ];
 
-goals! {
-    Works: "The worker's process is running. For a bank: every branch is up, and all continue \
-        from the same snapshot.",
-    Ahead: "No work is being repeated.",
-    Ninety: "At least 90 % of the time so far was spent on work that was not lost.",
-    FewFiles: "There are no more files than the checkpoints to keep and the one being written.",
-}
-
-pub static SELECTORS: &[Definition] =
-    &[Definition { name: "worker", means: "The worker, while its process runs." }];
-
 pub const WORKER: NodeId = NodeId::new('w', 1);
 
 /// Observer that checks restored states and tracks the worker's progress.
@@ -78,8 +68,6 @@ pub struct CheckpointSpec {
 }
 
 impl Spec<Node> for CheckpointSpec {
-    const CONTENT: LabContent = faultline_kit::content!();
-
     const FIELD_TYPES: FieldTypes = &[
         ("process", FieldType::Words(&["stopped", "saving", "working"])),
         ("done", FieldType::Number),
@@ -146,8 +134,8 @@ impl Spec<Node> for CheckpointSpec {
             self.newest_delivered_piece = customer.newest_piece;
             log.answer(0, Outcome::Correct);
             log.set_damage(self.skipped_results, || {
-                trn!(
-                    self.skipped_results,
+                phrase!(
+                    [self.skipped_results]
                     "the customer has missed a result",
                     "the customer has missed {count} results",
                     count = self.skipped_results
@@ -202,10 +190,6 @@ impl Spec<Node> for CheckpointSpec {
         }
     }
 
-    fn fact(&self, name: &str, _: &[Fact], world: &World<Node>) -> Option<Fact> {
-        headlines::fact(self, name, world)
-    }
-
     fn settle(&self, _world: &World<Node>) -> Span {
         Span::from_secs(1)
     }
@@ -222,42 +206,8 @@ impl Spec<Node> for CheckpointSpec {
         }
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        Some(match Goal::named(goal)? {
-            Goal::Works | Goal::Ahead | Goal::Ninety if is_bank(world) => {
-                audit::is_operational(world)
-            }
-            Goal::Works => pieces_done(world).is_some(),
-            Goal::Ahead => pieces_done(world).is_some_and(|done| done >= self.max_pieces_done),
-            Goal::Ninety => self.useful_time_percent(world) >= 90,
-            Goal::FewFiles => {
-                let files =
-                    live_worker(world).map_or(0, |worker| worker.machine.disk.files().len());
-                files <= world.config().keep + 1
-            }
-        })
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        (selector == "worker" && pieces_done(world).is_some()).then_some(WORKER)
-    }
-
     fn beliefs(&self, _world: &World<Node>, _node: NodeId) -> Vec<Belief> {
         Vec::new()
-    }
-
-    fn metrics(&self, world: &World<Node>) -> Vec<Metric> {
-        let metric = |name, unit, value| Metric { name, unit, value };
-        if is_bank(world) {
-            let first = audit::live_branch(world, bank::INITIATOR);
-            let cut = first.map_or(0, |branch| branch.durable.last_complete_snapshot);
-            return vec![metric(msg!("cuts that are complete"), "", cut)];
-        }
-
-        vec![
-            metric(msg!("pieces done again"), "", self.pieces_repeated),
-            metric(msg!("time lost"), "%", 100 - self.useful_time_percent(world)),
-        ]
     }
 
     fn panels(&self, world: &World<Node>) -> Vec<Panel> {
@@ -324,17 +274,17 @@ impl CheckpointSpec {
                 if number > last {
                     return Ok(());
                 }
-                let why = tr!("checkpoint {number} was written after checkpoint {last}");
+                let why = phrase!("checkpoint {number} was written after checkpoint {last}");
                 Err(Broken { invariant: "numbers-grow", why })
             }
             WorkerEvent::Restored { has_mixed_blocks: true, .. } => Err(Broken {
                 invariant: "restores-what-was",
-                why: tr!("the checkpoint mixes parts of several states").into(),
+                why: phrase!("the checkpoint mixes parts of several states"),
             }),
             WorkerEvent::Restored { pieces_done: done, .. } if done < self.pieces_saved => {
                 let saved = std::mem::replace(&mut self.pieces_saved, done);
-                let why = trn!(
-                    saved,
+                let why = phrase!(
+                    [saved]
                     "{saved} pieces were saved, but the worker continues after piece {done}",
                     "{saved} pieces were saved, but the worker continues after piece {done}"
                 );
@@ -389,8 +339,8 @@ fn check_results_used_once(world: &World<Node>) -> Result<(), Broken> {
     if used <= newest {
         Ok(())
     } else {
-        let why = trn!(
-            *used,
+        let why = phrase!(
+            [*used]
             "{used} results were used, but there are only {newest}",
             "{used} results were used, but there are only {newest}"
         );

@@ -1,12 +1,12 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
-use faultline_sim::{Claim, Condition, Fact, NodeId, RequestLog, World, claim};
+use faultline_sim::{Claim, Condition, NodeId, RequestLog, World, claim};
 
 use crate::protocol::bank;
 use crate::protocol::node::Node;
 use crate::protocol::rules::Rule;
 use crate::protocol::worker::{CUSTOMER, WorkerEvent};
-use crate::protocol::writer::{BLOCKS_PER_CHECKPOINT, parse_complete_checkpoint};
+use crate::protocol::writer::BLOCKS_PER_CHECKPOINT;
 use crate::spec::audit;
 use crate::spec::history::Activity;
 use crate::spec::{CheckpointSpec, WORKER, live_worker};
@@ -17,7 +17,7 @@ pub struct Recovery {
     /// Number of pieces in the checkpoint that the process is writing, or was writing when it failed.
     saving_pieces: Option<u64>,
     /// The value of `saving_pieces` when the running process started.
-    interrupted_pieces: Option<u64>,
+    pub(crate) interrupted_pieces: Option<u64>,
     /// Number of pieces with which the running process started.
     pub(crate) restored_pieces: u64,
     has_found_checkpoint: bool,
@@ -193,41 +193,4 @@ pub fn bank_claims(world: &World<Node>) -> Vec<Claim> {
         claims.push(claim!(branch_paused, nodes = paused));
     }
     claims
-}
-
-/// Returns the facts that the conditions ask for.
-pub fn fact(spec: &CheckpointSpec, name: &str, world: &World<Node>) -> Option<Fact> {
-    let last_snapshot = || {
-        let initiator = audit::live_branch(world, bank::INITIATOR)?;
-        audit::local_snapshots(world, initiator.durable.last_complete_snapshot)
-    };
-    Some(match name {
-        "as-printed" => world.config().is_printed().into(),
-        "save-time" => world.config().save.into(),
-        "interval" => world.config().interval.into(),
-        "lost-power-while-down" => spec.history.has_lost_power_while_down().into(),
-        "most-pieces" => spec.max_pieces_done.into(),
-        "delivered-pieces" => spec.newest_delivered_piece.into(),
-        "missed-results" => spec.skipped_results.into(),
-        "undeliverable-results" => spec.history.undeliverable_results.into(),
-        "restored-pieces" => spec.recovery.restored_pieces.into(),
-        "interrupted-pieces" => spec.recovery.interrupted_pieces.unwrap_or(0).into(),
-        "newest-file-complete" => {
-            let files = live_worker(world)?.machine.disk.files();
-            parse_complete_checkpoint(files.last()?.1).is_some().into()
-        }
-        "initial-balance" => bank::INITIAL_BALANCE.into(),
-        "snapshot-balances" => {
-            last_snapshot()?.iter().map(|(_, it)| it.balance).sum::<u64>().into()
-        }
-        "snapshot-money" => last_snapshot()?.iter().map(|(_, it)| it.total()).sum::<u64>().into(),
-        "open-snapshots" => {
-            let states = world.living().filter_map(|(_, node)| match node {
-                Node::Branch(branch) => branch.volatile.as_ref(),
-                Node::Worker(_) | Node::Customer(_) => None,
-            });
-            states.filter(|state| state.recording.is_some()).count().into()
-        }
-        _ => return None,
-    })
 }
