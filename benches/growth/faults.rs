@@ -42,7 +42,7 @@ pub fn targets(lab: &Lab, run: &dyn Run) -> BTreeSet<NodeId> {
     let kind = |node: &NodeId| (node.letter(), node.is_named().then(|| node.group()));
     let kinds = nodes.chunk_by(|a, b| kind(a) == kind(b));
 
-    let selected = lab.selectors.first().and_then(|selector| run.find(selector.name));
+    let selected = lab.selectors().next().and_then(|selector| run.find(selector.name));
     kinds.flat_map(|nodes| [nodes[0], nodes[nodes.len() - 1]]).chain(selected).collect()
 }
 

@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use faultline_sim::{Reading, ReadingKind};
 use serde::Serialize;
 
 use faultline_kit::catalogue;
@@ -75,8 +76,20 @@ fn print_lab(lab: &'static Lab, out: &mut impl Write) -> io::Result<()> {
     }
     Vocabulary::of(lab).print(out)?;
     print_definitions(out, "Invariants", lab.invariants)?;
-    print_definitions(out, "Goals", lab.goals)?;
+    print_definitions(out, "Goals", lab.goals())?;
     print_definitions(out, "Node selectors", lab.all_selectors())?;
+    print_readings(
+        out,
+        "Metrics (`expect METRIC > NUMBER`, `--measure METRIC`)",
+        lab,
+        ReadingKind::Metric,
+    )?;
+    print_readings(
+        out,
+        "Facts, which work like metrics but are not charted",
+        lab,
+        ReadingKind::Fact,
+    )?;
     print_definitions(out, "Commands", lab.commands)?;
     print_definitions(out, "Lab-specific faults", lab.faults)?;
     writeln!(out, "\nRules:")?;
@@ -91,12 +104,33 @@ fn print_lab(lab: &'static Lab, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
+fn print_readings(
+    out: &mut impl Write,
+    title: &str,
+    lab: &Lab,
+    kind: ReadingKind,
+) -> io::Result<()> {
+    writeln!(out, "\n{title}:")?;
+    for ReadingEntry { name, parameters, r#type, unit, means, .. } in
+        lab.all_readings().filter(|it| it.kind == kind).map(ReadingEntry::new)
+    {
+        let syntax = if parameters.is_empty() {
+            name.into()
+        } else {
+            format!("{name}({})", parameters.join(", ").to_uppercase())
+        };
+        let unit = if unit.is_empty() || r#type == "time" { r#type } else { unit };
+        writeln!(out, "  {syntax:<32} {unit:<9} {means}")?;
+    }
+    Ok(())
+}
+
 fn print_definitions(
     out: &mut impl Write,
     title: &str,
-    definitions: impl IntoIterator<Item = &'static Definition>,
+    definitions: impl IntoIterator<Item = impl Into<Definition>>,
 ) -> io::Result<()> {
-    let mut definitions = definitions.into_iter().peekable();
+    let mut definitions = definitions.into_iter().map(Into::into).peekable();
     if definitions.peek().is_none() {
         return Ok(());
     }
@@ -126,6 +160,7 @@ struct LabEntry {
     invariants: Vec<DefinitionEntry>,
     goals: Vec<DefinitionEntry>,
     selectors: Vec<DefinitionEntry>,
+    readings: Vec<ReadingEntry>,
     commands: Vec<DefinitionEntry>,
     faults: Vec<DefinitionEntry>,
     scenarios: Vec<ScenarioEntry>,
@@ -170,6 +205,31 @@ struct WitnessEntry {
 }
 
 #[derive(Serialize)]
+struct ReadingEntry {
+    name: &'static str,
+    kind: &'static str,
+    r#type: &'static str,
+    unit: &'static str,
+    parameters: Vec<&'static str>,
+    means: &'static str,
+}
+
+impl ReadingEntry {
+    fn new(reading: &Reading) -> ReadingEntry {
+        let kind = match reading.kind {
+            ReadingKind::Goal => "goal",
+            ReadingKind::Selector => "selector",
+            ReadingKind::Metric => "metric",
+            ReadingKind::Fact => "fact",
+        };
+
+        let Reading { name, means, unit, parameters, .. } = *reading;
+        let parameters = parameters.iter().map(|it| it.word()).collect();
+        ReadingEntry { name, kind, r#type: unit.word(), unit: unit.symbol(), parameters, means }
+    }
+}
+
+#[derive(Serialize)]
 struct RuleEntry {
     name: String,
     cite: String,
@@ -186,11 +246,12 @@ struct ScenarioEntry {
 }
 
 fn definition_entries(
-    definitions: impl IntoIterator<Item = &'static Definition>,
+    definitions: impl IntoIterator<Item = impl Into<Definition>>,
 ) -> Vec<DefinitionEntry> {
     definitions
         .into_iter()
-        .map(|&Definition { name, means }| DefinitionEntry { name, means })
+        .map(Into::into)
+        .map(|Definition { name, means }| DefinitionEntry { name, means })
         .collect()
 }
 
@@ -231,8 +292,9 @@ impl LabEntry {
             variants: lab.variants.iter().map(VariantEntry::new).collect(),
             rules: rules.collect(),
             invariants: definition_entries(lab.invariants),
-            goals: definition_entries(lab.goals),
+            goals: definition_entries(lab.goals()),
             selectors: definition_entries(lab.all_selectors()),
+            readings: lab.all_readings().map(ReadingEntry::new).collect(),
             commands: definition_entries(lab.commands),
             faults: definition_entries(lab.faults),
             scenarios: scenarios.collect(),

@@ -7,7 +7,7 @@ use faultline_play::script::message_pattern::{MessagePattern, open_messages};
 use serde::Serialize;
 
 use faultline_course::lesson;
-use faultline_kit::{Definition, Lab, Run, catalogue};
+use faultline_kit::{Lab, Run, catalogue};
 use faultline_play::analysis::tracing::{TraceLog, write_otlp, write_otlp_lines};
 use faultline_play::explain::headline::CheckedHeadline;
 use faultline_play::explain::narrate::{Narrator, PRINT_RULE};
@@ -108,7 +108,7 @@ fn run_once(
     let limits = Limits { steps: args.max_steps, ..Limits::default() };
     let outcome = watch_script(script, limits, &mut |step, run| {
         if let Some(traces) = &mut traces {
-            traces.observe(run);
+            script.setup.lab().designer.inspect(|designer| traces.observe(run, designer));
         } else if written.is_ok() && !exports_history {
             written = match &mut exporter {
                 Some(exporter) => out.write_all(exporter.step(step).as_bytes()),
@@ -246,16 +246,16 @@ pub(super) fn exit_status(outcome: &Outcome, lab: &Lab) -> ExitStatus {
         ExitStatus::Failed
     } else if !outcome.problems.is_empty() {
         ExitStatus::InvalidInput
-    } else if unchecked(lab.invariants, &*outcome.run).next().is_some() {
+    } else if lab.invariants.iter().any(|it| is_unchecked(it.name, &*outcome.run)) {
         ExitStatus::Incomplete
     } else {
         ExitStatus::Success
     }
 }
 
-/// Returns the goals or invariants whose check has no verdict.
-fn unchecked(claims: &[Definition], run: &dyn Run) -> impl Iterator<Item = &'static str> {
-    claims.iter().map(|it| it.name).filter(|name| run.applies(name) && run.is_undecided(name))
+/// Returns whether the check of a goal or an invariant has no verdict.
+fn is_unchecked(claim: &str, run: &dyn Run) -> bool {
+    run.applies(claim) && run.is_undecided(claim)
 }
 
 fn print_step(
@@ -329,8 +329,8 @@ fn print_summary(
     let Outcome { steps, time, digest, violations, problems, goals, .. } = outcome;
     let lab = script.setup.lab();
     let run = &*outcome.run;
-    let unchecked: Vec<_> =
-        unchecked(lab.goals, run).chain(unchecked(lab.invariants, run)).collect();
+    let claims = lab.goals().map(|it| it.name).chain(lab.invariants.iter().map(|it| it.name));
+    let unchecked: Vec<_> = claims.filter(|name| is_unchecked(name, run)).collect();
     if args.json {
         let scene = outcome.scene();
         let CheckedHeadline { id, added, sentence, more, .. } =

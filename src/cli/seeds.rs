@@ -7,8 +7,9 @@ use serde::Serialize;
 
 use faultline_kit::Setup;
 use faultline_play::analysis::batch::{
-    Batch, Buckets, Curves, Distribution, Measure, RunResult, Sweep, figures, setup_difference,
+    Batch, Buckets, Curves, Distribution, RunResult, Sweep, setup_difference,
 };
+use faultline_play::analysis::measure::{Measure, Window};
 use faultline_play::{Limits, Script, script};
 
 use super::{ExitStatus, RunArgs, format_located_error, progress};
@@ -36,19 +37,18 @@ pub(super) fn run_with_seeds(
 
 fn build_batch(script: Script, seeds: u64, args: &RunArgs) -> Result<Batch, String> {
     let lab = script.setup.lab();
-    let figures = figures(&script.setup)?;
     let mut measures = Vec::new();
     for text in &args.measure {
-        measures.push(Measure::read(text, lab, &figures)?);
+        measures.push(Measure::read(text, lab)?);
     }
 
     if measures.is_empty() {
-        measures = Measure::offered(&script, &figures);
+        measures = Measure::offered(&script)?;
     }
 
     // Put the `--against` measure last, where `run_batch` expects it.
     if let Some(text) = &args.against {
-        let against = Measure::read(text, lab, &figures)?;
+        let against = Measure::read(text, lab)?;
         measures.retain(|measure| *measure != against);
         if measures.is_empty() {
             return Err(format!(
@@ -214,7 +214,7 @@ fn print_summary(batch: &Batch, out: &mut impl Write) -> io::Result<()> {
         let spreads = distributions(batch, index);
         // Skip a duration that never occurred, or that was zero in every run.
         let is_informative = |spread: &Distribution| spread.values().iter().any(|value| *value > 0);
-        if matches!(measure, Measure::Between(..)) && !spreads.iter().any(is_informative) {
+        if matches!(measure.window, Window::Between(..)) && !spreads.iter().any(is_informative) {
             continue;
         }
 

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use faultline_kit::{Lab, Setup};
-use faultline_play::script::{self, comparison};
+use faultline_play::script::{self, Term, comparison};
 use faultline_play::{Limits, watch_script};
-use faultline_sim::{FieldType, NodeId, view::SceneNode};
+use faultline_sim::{FieldType, NodeId, ReadingKind, view::SceneNode};
 use serde::Serialize;
 
 /// How much of each scenario is played to find its timers.
@@ -62,10 +62,13 @@ impl Vocabulary {
             }
         };
 
+        let metrics = lab
+            .all_readings()
+            .filter(|it| it.kind == ReadingKind::Metric && Term::from(*it).check(&*run).is_ok());
         Vocabulary {
             nodes: run.outline().nodes.into_iter().map(entry).collect(),
             messages: run.kinds(),
-            metrics: comparison::metrics(&*run).iter().map(|it| (it.name, it.unit)).collect(),
+            metrics: metrics.map(|it| (it.name, it.unit.symbol())).collect(),
         }
     }
 
@@ -92,10 +95,6 @@ impl Vocabulary {
             }
         }
 
-        writeln!(out, "\nMessages (`drop KIND FROM TO`):\n  {}", self.messages.join(", "))?;
-        writeln!(out, "\nMetrics (`expect METRIC > NUMBER`):")?;
-        self.metrics.iter().try_for_each(|(name, unit)| {
-            writeln!(out, "  {}", format!("{name:<24} {unit}").trim_end())
-        })
+        writeln!(out, "\nMessages (`drop KIND FROM TO`):\n  {}", self.messages.join(", "))
     }
 }

@@ -436,7 +436,7 @@ fn compare_with(
 
 /// Returns playback at the lab's own speed. A comparison has no automatic pace to skip ahead, so there is a minimum.
 fn initial_playback(session: &Session) -> Playback {
-    let tempo = session.run().tempo().unwrap_or_default().max(SPEED_MIN);
+    let tempo = session.lab().tempo.unwrap_or_default().max(SPEED_MIN);
     Playback::new(Pace::new(tempo), (0, Time::ZERO))
 }
 

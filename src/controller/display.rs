@@ -130,11 +130,13 @@ impl RunDisplay {
     fn update_scene(&mut self, session: &Session, mut scene: Scene, selection: Selection) {
         match selection {
             Selection::Link(from, to) => {
+                let labels =
+                    session.lab().designer.map(|it| (it.edge_labels)(session.run(), from, to));
                 faultline_picture::graph::add_edge_labels(
                     &mut scene,
                     from,
                     to,
-                    session.run().edge_labels(from, to),
+                    labels.unwrap_or_default(),
                 );
             }
             Selection::Node(node) => scene.select_in_drawing(node),

@@ -70,7 +70,7 @@ impl StoryState {
                 progress
             }
             StoryRequest::Begin | StoryRequest::BeginAt(0) if is_offered => {
-                StoryProgress::begin(Story::of(session), session)
+                StoryProgress::begin(Story::of(session.lab()), session)
             }
             // The story would replace the run that the URL asks for.
             _ => None,

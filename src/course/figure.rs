@@ -101,9 +101,12 @@ impl Figure {
             stopped_at: None,
         };
 
-        figure.compute_preview(window).map_err(|why| block.error_in("show", why))?;
-        let chart = block.option("chart").map(|it| Chart::new(it, lab, &figure.preview, window));
+        let chart = block.option("chart").map(|name| {
+            let chart = Chart::new(name, lab, &figure.session.scene(), window)?;
+            chart.measure.term.check(figure.session.run()).map(|()| chart)
+        });
         figure.chart = chart.transpose().map_err(|why| block.error_in("chart", why))?;
+        figure.compute_preview(window).map_err(|why| block.error_in("show", why))?;
         figure.restart();
         for offer in &block.offers {
             figure.check_actions(&offer.action).map_err(|why| error_in_line(offer.line, why))?;
@@ -148,7 +151,7 @@ impl Figure {
     pub fn sample(&mut self) -> Scene {
         let mut scene = self.session.scene();
         if let Some(chart) = &mut self.chart {
-            chart.record(self.session.lab(), &scene);
+            chart.record(self.session.run());
         }
 
         if self.names_parts() {
@@ -228,7 +231,7 @@ impl Figure {
 
         if let Some(chart) = &mut self.chart {
             chart.points.clear();
-            chart.record(self.session.lab(), &self.session.scene());
+            chart.record(self.session.run());
         }
     }
 

@@ -1,13 +1,16 @@
 //! The connection between a run and the text around its frame: the values that the text shows, and the parts that it
 //! highlights.
 
+use faultline_kit::condition::Facts;
+use faultline_kit::words::format_list;
 use faultline_kit::{Lab, Param};
 use faultline_play::Session;
 use faultline_play::explain::names::labels;
 use faultline_play::explain::names::words::format_metric;
 use faultline_play::script::ActionWords;
+use faultline_play::script::Term;
 use faultline_play::share::embed::messages::{LENGTH_MAX, NAMESPACE, Notice, VERSION};
-use faultline_sim::{Condition, Metric, NodeId, Scene, tr};
+use faultline_sim::{Condition, Fact, NodeId, Reading, ReadingKind, Scene, tr};
 use serde_json::{Map, Value, json};
 
 use crate::lesson::Spotlight;
@@ -90,7 +93,7 @@ pub(crate) fn param_of_field(lab: &Lab, action: &str) -> Option<&'static Param> 
     lab.param(ActionWords::parse(action)?.param_without_value()?)
 }
 
-/// Returns the text of `time`, a parameter, a role, a metric or a node's field (`g1 breaker`), if it has a value now.
+/// Returns the text of `time`, a parameter, a reading or a node's field (`g1 breaker`), if it has a value now.
 fn value(session: &Session, scene: &Scene, name: &str) -> Option<String> {
     let lab = session.lab();
     if name == "time" {
@@ -104,14 +107,9 @@ fn value(session: &Session, scene: &Scene, name: &str) -> Option<String> {
     if let Some(param) = lab.param(name) {
         return Some(labels::setting_label(param, session.param(name)));
     }
-    if lab.all_selectors().any(|selector| selector.name == name) {
-        return Some(
-            session.find(name).map_or_else(|| tr!("nobody").to_string(), |it| lab.node_name(it)),
-        );
-    }
-
-    if let Some(metric) = find_metric(lab, scene, name) {
-        return Some(format_metric(&metric));
+    if let Some(Ok(term)) = Term::parse(name, lab) {
+        let value = term.value(&Facts::new(session.run(), scene))?;
+        return Some(in_words(lab, term.reading, value));
     }
 
     let (node, field) = name.split_once(' ')?;
@@ -125,11 +123,31 @@ fn value(session: &Session, scene: &Scene, name: &str) -> Option<String> {
     node.view.fields.iter().find(|it| it.name == field).map(|it| it.value.to_string())
 }
 
+fn in_words(lab: &Lab, reading: &Reading, value: Fact) -> String {
+    match value {
+        Fact::Flag(true) => tr!("yes").into(),
+        Fact::Flag(false) => tr!("no").into(),
+        Fact::Text(text) => lab.with_node_names(&text),
+        Fact::Nodes(nodes) if nodes.is_empty() => tr!("nobody").into(),
+        Fact::Nodes(nodes) => {
+            format_list(&nodes.iter().map(|it| lab.node_name(*it)).collect::<Vec<_>>())
+        }
+        Fact::Number(_) | Fact::Span(_) => match reading.metric(&value) {
+            Some(metric) => format_metric(&labels::metrics(lab, &[metric])[0]),
+            None => value.number().unwrap_or_default().to_string(),
+        },
+    }
+}
+
 /// Checks that `name` has a value in one of the scenes.
 pub(crate) fn check_value(lab: &Lab, scenes: &[Scene], name: &str) -> Result<(), String> {
     let is_role = |word: &str| lab.all_selectors().any(|selector| selector.name == word);
-    let is_metric = scenes.iter().any(|scene| find_metric(lab, scene, name).is_some());
-    if name == "time" || lab.param(name).is_some() || is_role(name) || is_metric {
+    let is_measured = |reading: &Reading| {
+        let is_own_metric = reading.kind == ReadingKind::Metric && lab.readings.contains(reading);
+        !is_own_metric || scenes.iter().flat_map(|it| &it.metrics).any(|it| it.name == reading.name)
+    };
+    let is_reading = Term::parse(name, lab).transpose()?.is_some_and(|it| is_measured(it.reading));
+    if name == "time" || lab.param(name).is_some() || is_reading {
         return Ok(());
     }
 
@@ -153,13 +171,6 @@ pub(crate) fn check_value(lab: &Lab, scenes: &[Scene], name: &str) -> Result<(),
     } else {
         format!("`{owner}` has no field `{field}`; it has {}", fields.join(", "))
     })
-}
-
-/// Returns the metric with this name, labelled for display.
-pub(crate) fn find_metric(lab: &Lab, scene: &Scene, name: &str) -> Option<Metric> {
-    let name = dashed(name);
-    let index = scene.metrics.iter().position(|metric| dashed(metric.name) == name)?;
-    labels::metrics(lab, &scene.metrics[index..=index]).pop()
 }
 
 /// Lists the names of a scene's metrics, for an error message.

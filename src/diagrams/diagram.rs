@@ -442,7 +442,7 @@ fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         let start = fault.introduced().time;
         let end = if fault.present { scene.time } else { fault.ended.unwrap_or(start) };
         let here = end >= from && start <= to;
-        let text = fault.what.clone();
+        let text = fault.name();
         let apart =
             matches!(scene.fault_input(fault.id), Some(Input::Partition(_) | Input::Cut(..)));
         let from = start.max(from);

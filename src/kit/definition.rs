@@ -30,6 +30,12 @@ impl Definition {
     }
 }
 
+impl From<&Definition> for Definition {
+    fn from(definition: &Definition) -> Definition {
+        *definition
+    }
+}
+
 impl From<&Reading> for Definition {
     fn from(reading: &Reading) -> Definition {
         Definition { name: reading.name, means: reading.means }

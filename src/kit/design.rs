@@ -33,6 +33,13 @@ pub struct Designer {
     pub report_spans: SpanFn,
 }
 
+impl crate::Lab {
+    /// Returns the parts and calls of one of this lab's runs, if the lab has designs.
+    pub fn system_map(&self, run: &dyn Run) -> Option<SystemMap> {
+        self.designer.map(|it| (it.map)(run))
+    }
+}
+
 /// Passes the [span events](faultline_sim::tracing) of a run's last step to a function, each with its node.
 pub type SpanFn = fn(&dyn Run, &mut dyn FnMut(NodeId, SpanEvent));
 

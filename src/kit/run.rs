@@ -172,10 +172,14 @@ impl dyn Run {
         Some(self.is_met(goal))
     }
 
-    /// Like [`selected`](Self::selected), but looks up the name first.
+    /// Like [`selected`](Self::selected), but looks up the name first. The name may also be that of a design's part.
     pub fn find(&self, name: &str) -> Option<NodeId> {
         let mut all = self.readings().iter().chain(COMMON);
-        self.selected(all.find(|it| it.kind == ReadingKind::Selector && it.name == name)?)
+        match all.find(|it| it.kind == ReadingKind::Selector && it.name == name) {
+            Some(selector) => self.selected(selector),
+            None => NodeId::named(name)
+                .filter(|part| self.outline().nodes.iter().any(|it| part.covers(it.id))),
+        }
     }
 
     /// Returns the lab's own metrics that have a value in this run.

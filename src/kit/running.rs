@@ -3,8 +3,8 @@
 use faultline_sim::faults::{FaultRecord, Findings};
 use faultline_sim::reading::Observers;
 use faultline_sim::{
-    Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, Reading, RequestLog, Scene,
-    Service, Span, Spec, Step, StepIndex, Time, UserState, Violation, World,
+    Audience, Broken, Claim, Fact, Input, InputError, NodeId, Protocol, Reading, ReadingKind,
+    RequestLog, Scene, Service, Span, Spec, Step, StepIndex, Time, UserState, Violation, World,
 };
 
 use super::Run;
@@ -243,7 +243,11 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn read(&self, reading: &Reading, arguments: &[Fact]) -> Option<Fact> {
         if let Some(index) = S::list().element_offset(reading) {
-            return self.spec.read_at(index, arguments, &self.world);
+            let value = self.spec.read_at(index, arguments, &self.world);
+            // A selector always has a value, which may be no node.
+            return value.or_else(|| {
+                (reading.kind == ReadingKind::Selector).then(|| Fact::Nodes(Vec::new()))
+            });
         }
 
         let violations = self.violations.len();

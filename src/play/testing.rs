@@ -5,8 +5,8 @@ use std::str::FromStr;
 
 use faultline_kit::{Definition, Lab, Param, Run, Running, Setup, Variant, VariantKind};
 use faultline_sim::{
-    Belief, Broken, Cx, Field, Latency, LinkSettings, Look, Message, Metric, NodeId, NodeView,
-    Phrase, Protocol, Roster, Service, Span, Spec, Time, World, exactly,
+    Belief, Broken, Cx, Field, Latency, LinkSettings, Look, Message, NodeId, NodeView, Phrase,
+    Protocol, Roster, Service, Span, Spec, Time, World, exactly,
 };
 
 use super::script::{Script, ScriptError};
@@ -75,9 +75,8 @@ why: To see something change.
 say: counts the answer
 ",
     invariants: &[Definition { name: "even-handed", means: "No node counts more than it asked." }],
-    goals: &[Definition { name: "warm", means: "Every node has had ten answers." }],
+    readings: READINGS,
     recovers_to: "warm",
-    selectors: &[Definition { name: "first", means: "The node with the most answers." }],
     commands: &[Definition { name: "add NUMBER", means: "Adds this number to the count." }],
     faults: &[Definition { name: "forget", means: "Counts from zero again." }],
     scenarios: &[],
@@ -257,6 +256,18 @@ impl Protocol for Node {
 #[derive(Clone)]
 pub struct RingSpec;
 
+faultline_kit::readings! {
+    |_spec: &RingSpec, world: &World<Node>|
+
+    /// Every node has had ten answers.
+    goal "warm" => world.nodes().count() > 0 && world.nodes().all(|(.., node)| node.answers >= 10),
+    /// The node with the most answers.
+    selector "first" => {
+        let answered = world.living().filter(|(_, node)| node.answers > 0);
+        answered.max_by_key(|(id, node)| (node.answers, std::cmp::Reverse(*id))).map(|(id, _)| id)
+    },
+}
+
 impl Spec<Node> for RingSpec {
     fn new(_: &World<Node>) -> RingSpec {
         RingSpec
@@ -269,7 +280,10 @@ impl Spec<Node> for RingSpec {
         if node.answers <= node.greetings_sent {
             return Ok(());
         }
-        let why = format!("{id} asked {} times and counts {}", node.greetings_sent, node.answers);
+        let why = Phrase::verbatim(format!(
+            "{id} asked {} times and counts {}",
+            node.greetings_sent, node.answers
+        ));
         Err(Broken { invariant: "even-handed", why })
     }
 
@@ -288,24 +302,7 @@ impl Spec<Node> for RingSpec {
         Span::from_secs(1)
     }
 
-    fn holds(&self, goal: &str, world: &World<Node>) -> Option<bool> {
-        let warm = || world.nodes().count() > 0 && world.nodes().all(|(.., n)| n.answers >= 10);
-        (goal == "warm").then(warm)
-    }
-
-    fn find(&self, selector: &str, world: &World<Node>) -> Option<NodeId> {
-        if selector != "first" {
-            return None;
-        }
-        let most = world.living().filter(|(_, node)| node.answers > 0);
-        most.max_by_key(|(id, node)| (node.answers, std::cmp::Reverse(*id))).map(|(id, _)| id)
-    }
-
     fn beliefs(&self, _: &World<Node>, _: NodeId) -> Vec<Belief> {
-        Vec::new()
-    }
-
-    fn metrics(&self, _: &World<Node>) -> Vec<Metric> {
         Vec::new()
     }
 }

@@ -113,6 +113,7 @@ pub mod shared_vec;
 mod sorting;
 pub mod spec;
 pub mod stage;
+mod stopwatch;
 pub mod system;
 pub mod text;
 pub mod time;
@@ -135,6 +136,7 @@ pub use requests::{Audience, Outcome, Request, RequestLog, UserCount, UserState}
 pub use shared_vec::SharedVec;
 pub use sorting::SharedSort;
 pub use spec::{Broken, Service, Spec, Violation};
+pub use stopwatch::Stopwatch;
 pub use time::{Span, Time};
 pub use trace::{Cause, Change, Digest, Firing, Held, Loss, SentMessage, Step};
 pub use view::{Belief, Condition, Field, Look, Metric, NodeView, Scene, Standing, Value};

@@ -1,5 +1,7 @@
 //! A lab's specification, separate from its nodes: its invariants, and the service that users see.
 
+use std::fmt;
+
 use serde::Serialize;
 
 use crate::{Phrase, Readings, UserState, phrase};
@@ -290,5 +292,11 @@ impl Service {
     /// Returns the users and how many are served: `clients: 1 of 2 served`.
     pub fn phrase(&self) -> Phrase {
         phrase!("{label}: {value}", label = Phrase::key(self.users), value = self.served())
+    }
+}
+
+impl fmt::Display for Service {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.phrase().fmt(f)
     }
 }

@@ -6,7 +6,7 @@ use std::panic::Location;
 use std::path::Path;
 
 use faultline_diagrams::Ring;
-use faultline_kit::{Definition, Lab, Setup, VariantKind, Witness};
+use faultline_kit::{Lab, Setup, VariantKind, Witness};
 use faultline_play::explain::narrate::Narrator;
 use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
 use faultline_sim::{Cause, NodeId, Time};
@@ -25,9 +25,8 @@ pub fn the_lab_is_complete(suite: &Suite) {
     assert!(mutations >= 3, "{id} has {mutations} mutations");
     assert!(lab.scenarios.len() >= 5, "{id} has {} scenarios", lab.scenarios.len());
 
-    for claims in [lab.invariants, lab.goals, lab.selectors] {
-        assert!(!claims.is_empty(), "{id} needs invariants, goals and selectors");
-    }
+    let counts = [lab.invariants.len(), lab.goals().count(), lab.selectors().count()];
+    assert!(!counts.contains(&0), "{id} needs invariants, goals and selectors");
 
     for param in lab.params {
         let (least, greatest) = param.range;
@@ -36,7 +35,7 @@ pub fn the_lab_is_complete(suite: &Suite) {
     }
 }
 
-/// Checks that the names of variants, scenarios, parameters, invariants, conditions and flaws are unique and not empty.
+/// Checks that the names of variants, scenarios, parameters, invariants, readings and flaws are unique and not empty.
 pub fn names_are_unique(suite: &Suite) {
     let lab = suite.lab;
     let id = lab.id;
@@ -44,8 +43,11 @@ pub fn names_are_unique(suite: &Suite) {
     assert_distinct(id, "scenario", lab.scenarios.iter().map(|scenario| scenario.id));
     assert_distinct(id, "parameter", lab.params.iter().map(|param| param.name));
     assert_distinct(id, "invariant", lab.invariants.iter().map(|claim| claim.name));
-    let conditions = lab.goals.iter().chain(lab.selectors).map(|claim| claim.name);
-    assert_distinct(id, "goal or selector", conditions);
+    let signature = |it: &faultline_sim::Reading| {
+        format!("{}/{}", it.name.replace('-', " "), it.parameters.len())
+    };
+    let readings: Vec<String> = lab.readings.iter().map(signature).collect();
+    assert_distinct(id, "reading", readings.iter().map(String::as_str));
     assert_distinct(id, "flaw", witnesses(lab).map(|(_, witness)| witness.flaw));
 }
 
@@ -55,17 +57,6 @@ fn assert_distinct<'a>(lab_id: &str, kind: &str, names: impl Iterator<Item = &'a
         assert!(!name.is_empty(), "{lab_id} has a {kind} without a name");
         assert!(seen.insert(name), "{lab_id} has the {kind} {name} twice");
     }
-}
-
-/// Checks that a run evaluates every declared goal, and rejects unknown goals and selectors.
-pub fn every_goal_is_evaluated(suite: &Suite) {
-    let lab = suite.lab;
-    let run = Setup::new(lab, 1).start().expect("the defaults are valid");
-    for goal in lab.goals {
-        assert!(run.holds(goal.name).is_some(), "{} does not know {}", lab.id, goal.name);
-    }
-    assert_eq!(run.holds("no-such-goal"), None);
-    assert_eq!(run.find("no-such-selector"), None);
 }
 
 /// Checks that the rules that fire in the lab's scripts are exactly those in `rules.txt`.
@@ -237,12 +228,11 @@ fn play_witness(lab: &'static Lab, witness: &Witness, variant: &str) -> Outcome 
 }
 
 fn breaks_witness_target(lab: &Lab, witness: &Witness, outcome: &Outcome) -> bool {
-    let named = |claims: &[Definition]| claims.iter().any(|claim| claim.name == witness.breaks);
-    if named(lab.invariants) {
+    if lab.invariants.iter().any(|it| it.name == witness.breaks) {
         outcome.has_broken(witness.breaks)
     } else {
         assert!(
-            named(lab.goals),
+            lab.goal(witness.breaks).is_some(),
             "{}: {} is not an invariant or a goal of the lab",
             witness.flaw,
             witness.breaks

@@ -32,7 +32,7 @@ impl ObservedOutcomes {
     }
 
     fn observe(&mut self, lab: &'static Lab, run: &dyn Run) {
-        for goal in lab.goals {
+        for goal in lab.goals() {
             let (held, failed) = self.goals.entry(goal.name).or_default();
             if !(*held && *failed) {
                 let holds = run.holds(goal.name).expect("the lab evaluates its own goals");
@@ -41,7 +41,7 @@ impl ObservedOutcomes {
             }
         }
 
-        for selector in lab.selectors {
+        for selector in lab.selectors() {
             if !self.matched_selectors.contains(selector.name) && run.find(selector.name).is_some()
             {
                 self.matched_selectors.insert(selector.name);
@@ -68,7 +68,7 @@ pub fn scripts_exercise_every_check_and_fault_stage(suite: &Suite) {
         }
     }
 
-    for selector in lab.selectors.iter().filter(|it| !seen.matched_selectors.contains(it.name)) {
+    for selector in lab.selectors().filter(|it| !seen.matched_selectors.contains(it.name)) {
         report(format!("`{}` never matches a node", selector.name));
     }
     for invariant in lab.invariants.iter().filter(|it| !seen.broken_invariants.contains(it.name)) {

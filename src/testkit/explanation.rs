@@ -10,7 +10,7 @@ use faultline_play::explain::press::Presses;
 use faultline_play::jobs::RunningTask;
 use faultline_play::{Limits, REPLAY_MAX, Script, Session, watch_script};
 use faultline_sim::Span;
-use faultline_sim::faults::NOT_SERVED;
+use faultline_sim::faults::SystemError;
 
 /// Returns a session at the end of a script.
 pub fn session_after(script: &Script) -> Session {
@@ -85,9 +85,10 @@ pub fn check_observations(session: &Session) {
     // Only start-up may hide an error, and nothing is drawn before it ends.
     let is_starting =
         entries.iter().all(|it| it.subject.lane() == Lane::Fault || it.subject.mark().is_some());
-    if let Some(error) = scene.error.as_deref().filter(|it| *it != NOT_SERVED && !is_starting) {
-        let shown = scene.observations.errors.ongoing().map(ToString::to_string);
-        assert_eq!(shown.as_deref(), Some(error), "{script}");
+    if let Some(error) =
+        scene.error.as_ref().filter(|it| **it != SystemError::NotServed && !is_starting)
+    {
+        assert_eq!(scene.observations.errors.ongoing(), Some(error), "{script}");
     }
 }
 

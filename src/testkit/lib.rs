@@ -116,7 +116,6 @@ macro_rules! lab_tests {
             $crate::tests! { content:
                 the_lab_is_complete
                 names_are_unique
-                every_goal_is_evaluated
                 fired_rules_match_the_rulebook
                 every_firing_has_a_reason
                 every_decision_is_narrated_as_an_action

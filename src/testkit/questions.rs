@@ -15,7 +15,7 @@ const SEEDS_MIN: usize = 15;
 
 /// Checks the lab's questions. One that needs a second lab is left to a suite that has both.
 pub fn each_question_shows_its_difference(Suite { lab, .. }: &Suite) {
-    let story = Story::of(&Story::opening(lab, 1).unwrap_or_else(|why| panic!("story.txt: {why}")));
+    let story = Story::parse(lab.story, lab).unwrap_or_else(|why| panic!("story.txt: {why}"));
     let is_own = |question: &&Question| question.sides.iter().all(|it| it.lab == lab.id);
     for question in story.questions.iter().filter(is_own) {
         check(lab, &story, question).unwrap_or_else(|why| panic!("[{}]: {why}", question.id));

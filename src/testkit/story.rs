@@ -3,7 +3,7 @@
 use std::env;
 
 use faultline_course::lesson::Spotlight;
-use faultline_kit::headline::Facts;
+use faultline_kit::condition::{Expression, Facts};
 use faultline_kit::{Lab, Setup};
 use faultline_picture::Layout;
 use faultline_play::Session;
@@ -31,8 +31,7 @@ const LANE_WORDS: [&str; 7] =
 
 /// Checks each stop of the lab's story, if it has one.
 pub fn each_press_of_the_story_makes_its_point(Suite { lab, .. }: &Suite) {
-    let opening = Story::opening(lab, 1).unwrap_or_else(|why| panic!("story.txt: {why}"));
-    let story = Story::of(&opening);
+    let story = Story::parse(lab.story, lab).unwrap_or_else(|why| panic!("story.txt: {why}"));
     if story.parts.is_empty() {
         return;
     }
@@ -165,7 +164,9 @@ fn check_figure(progress: &StoryProgress, session: &Session) -> Result<(), Strin
     let figures: Vec<_> =
         figures.filter_map(|(name, it)| Some((name, it?.value.clone()))).collect();
 
-    match Facts::new(session.run(), &session.scene()).evaluate(condition, figures.clone()) {
+    match Expression::parse(condition, session.lab().readings)?
+        .evaluate(&Facts::of(session.run()), &figures)
+    {
         Ok(Fact::Flag(true)) => Ok(()),
         result => Err(format!("`{condition}` gives {result:?} with {figures:?}.")),
     }

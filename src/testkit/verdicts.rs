@@ -97,7 +97,7 @@ pub fn every_scenario_states_its_verdicts(suite: &Suite) {
 
 /// Checks that no goal or selector has the same name as a verdict. Such a name would shadow the verdict in scripts.
 pub fn no_goal_or_selector_shadows_a_verdict(suite: &Suite) {
-    for claim in suite.lab.goals.iter().chain(suite.lab.selectors) {
+    for claim in suite.lab.goals().chain(suite.lab.selectors()) {
         let hides = |verdict: &faultline_kit::Definition| {
             verdict.name.split(' ').next() == Some(claim.name)
         };
@@ -122,7 +122,7 @@ impl ClientHarmChecker {
     }
 
     pub(crate) fn observe(&mut self, step: &Step, run: &dyn Run) {
-        let harmed = run.requests().expect("every lab has a log").history().totals().harmed();
+        let harmed = run.requests().history().totals().harmed();
         let is_harmed_now = std::mem::replace(&mut self.harmed_requests, harmed) < harmed;
         let says_failure = step.faults.iter().any(|change| change.stage == FaultStage::Failure);
         if says_failure && harmed == 0 {

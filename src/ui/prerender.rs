@@ -56,7 +56,7 @@ pub fn demo_picture() -> Option<String> {
 /// Fails if the lab does not start with its default settings.
 pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
     let session = Story::opening(lab, 1)?;
-    let story = Story::of(&session);
+    let story = Story::of(session.lab());
     let mut scene = session.scene();
     scene.hidden_parts = story.hidden_at(0);
     let (sizes, panel) = match (lab.designer, lab.program) {

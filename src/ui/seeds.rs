@@ -8,7 +8,8 @@ mod tables;
 
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Study};
-use faultline_play::analysis::batch::{Batch, BatchPart, Chart, Curves, Distribution, Measure};
+use faultline_play::analysis::batch::{Batch, BatchPart, Chart, Curves, Distribution};
+use faultline_play::analysis::measure::Measure;
 use faultline_play::jobs::run_serialized;
 use faultline_play::script;
 use faultline_sim::language::translate;

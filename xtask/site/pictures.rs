@@ -45,7 +45,7 @@ pub fn write_page(accept: bool) -> Result<()> {
 fn rows_of(lab: &'static Lab) -> Result<Vec<Row>, String> {
     let opening = Story::opening(lab, 1)?;
     let mut rows = vec![draw(&opening, 0, "at the start")];
-    if Story::of(&opening).parts.is_empty() {
+    if Story::of(lab).parts.is_empty() {
         return Ok(rows);
     }
 

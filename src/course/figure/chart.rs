@@ -1,10 +1,12 @@
 //! The chart of one metric below a figure.
 
-use faultline_kit::Lab;
+use faultline_kit::condition::Facts;
+use faultline_kit::{Lab, Run};
+use faultline_play::analysis::measure::{Measure, Window};
 use faultline_sim::{Metric, Scene, Span, Time};
 
 use super::slider::round_numbers;
-use crate::prose::{find_metric, metric_names};
+use crate::prose::metric_names;
 
 /// Maximum number of points across a chart.
 pub(super) const POINTS_MAX: u64 = 200;
@@ -20,29 +22,30 @@ pub struct Chart {
     pub window: Span,
     /// The values within the window, oldest first.
     pub points: Vec<(Time, u64)>,
-    name: String,
+    pub(super) measure: Measure,
 }
 
 impl Chart {
-    /// Creates an empty chart that is high enough for the scenes of the preview.
+    /// Creates an empty chart of a numeric reading.
     pub(super) fn new(
         name: &str,
-        lab: &Lab,
-        preview: &[Scene],
+        lab: &'static Lab,
+        scene: &Scene,
         window: Span,
     ) -> Result<Chart, String> {
-        let values = preview.iter().filter_map(|scene| find_metric(lab, scene, name));
-        let metric = values.max_by_key(|metric| metric.value).ok_or_else(|| {
-            let names = preview.last().map(metric_names).unwrap_or_default();
-            format!("there is no metric `{name}`; there are {names}")
-        })?;
-        let top = round_up(metric.value);
-        Ok(Chart { metric, top, window, points: Vec::new(), name: name.to_string() })
+        let unknown = || format!("there is no metric `{name}`; there are {}", metric_names(scene));
+        let measure = Measure::read(name, lab)
+            .ok()
+            .filter(|it| it.window == Window::Run)
+            .ok_or_else(unknown)?;
+        let metric = Metric { name: measure.label(lab), unit: measure.unit(), value: 0 };
+        Ok(Chart { metric, top: round_up(0), window, points: Vec::new(), measure })
     }
 
-    pub(super) fn record(&mut self, lab: &Lab, scene: &Scene) {
-        let Some(metric) = find_metric(lab, scene, &self.name) else { return };
-        let now = scene.time;
+    /// Adds a run's present value, and raises the top of the chart if necessary.
+    pub(super) fn record(&mut self, run: &dyn Run) {
+        let Some(value) = self.measure.value(&Facts::of(run)) else { return };
+        let now = run.now();
         let window = self.window;
         self.points.retain(|(time, _)| *time < now && now.since(*time) <= window);
 
@@ -53,9 +56,9 @@ impl Chart {
             self.points.pop();
         }
 
-        self.points.push((now, metric.value));
-        self.top = self.top.max(round_up(metric.value));
-        self.metric = metric;
+        self.points.push((now, value));
+        self.top = self.top.max(round_up(value));
+        self.metric.value = value;
     }
 }
 

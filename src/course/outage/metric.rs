@@ -1,7 +1,9 @@
 //! The metrics that an outage's charts and log rules can watch.
 
-use faultline_kit::Setup;
+use faultline_kit::condition::Facts;
 use faultline_kit::design::PART_METRICS_TITLE;
+use faultline_kit::{Run, Setup};
+use faultline_play::analysis::measure::{Measure, Window};
 use faultline_play::script::parse::parse_node_id;
 use faultline_play::script::suggest;
 use faultline_sim::view::SceneNode;
@@ -34,8 +36,8 @@ enum MetricSource {
     /// A column of the per-component metrics table of a designed system, summed over these nodes. Columns of durations
     /// are averaged instead.
     PartsTableColumn(Vec<NodeId>, &'static str),
-    /// One of the lab's metrics.
-    LabMetric(&'static str),
+    /// A numeric reading of the lab.
+    Reading(Measure),
 }
 
 /// The samples of a metric so far.
@@ -69,7 +71,7 @@ impl OutageMetric {
         };
 
         let is_rate =
-            is_rate && matches!(source, MetricSource::NodeField(..) | MetricSource::LabMetric(_));
+            is_rate && matches!(source, MetricSource::NodeField(..) | MetricSource::Reading(_));
         Ok(OutageMetric { source, is_rate, unit: unit.unwrap_or(usual_unit).trim().into() })
     }
 
@@ -83,7 +85,7 @@ impl OutageMetric {
         self.source == MetricSource::FailedPercent
     }
 
-    fn value(&self, scene: &Scene, traffic: Traffic) -> Option<u64> {
+    fn value(&self, run: &dyn Run, scene: &Scene, traffic: Traffic) -> Option<u64> {
         let running = |nodes: &[NodeId]| {
             let is_running = |node: &&SceneNode| node.condition == Condition::Up;
             scene
@@ -120,17 +122,21 @@ impl OutageMetric {
                 let divisor = if name.ends_with(", ms") { values.len() as u64 } else { 1 };
                 (!values.is_empty()).then(|| values.iter().sum::<u64>() / divisor)
             }
-            MetricSource::LabMetric(name) => {
-                Some(scene.metrics.iter().find(|it| it.name == *name)?.value)
-            }
+            MetricSource::Reading(measure) => measure.value(&Facts::new(run, scene)),
         }
     }
 }
 
 impl MetricSamples {
     /// Samples a metric at the end of a second.
-    pub fn record(&mut self, metric: &OutageMetric, scene: &Scene, traffic: Traffic) {
-        let value = metric.value(scene, traffic);
+    pub fn record(
+        &mut self,
+        metric: &OutageMetric,
+        run: &dyn Run,
+        scene: &Scene,
+        traffic: Traffic,
+    ) {
+        let value = metric.value(run, scene, traffic);
         let before = std::mem::replace(&mut self.previous_value, value);
         // A counter that has gone down was reset by a restart.
         let increase = value.zip(before).and_then(|(now, before)| now.checked_sub(before));
@@ -147,12 +153,12 @@ const PER_SECOND_SUFFIX: &str = " per second";
 fn read_source(text: &str, setup: &Setup, scene: &Scene) -> Result<MetricSource, String> {
     let text = text.to_lowercase();
     let text = text.trim().trim_end_matches(PER_SECOND_SUFFIX);
-    let metric = scene.metrics.iter().find(|metric| metric.name.eq_ignore_ascii_case(text));
-    match (text, metric) {
+    let measure = Measure::read(text, setup.lab()).ok().filter(|it| it.window == Window::Run);
+    match (text, measure) {
         ("failed", _) => return Ok(MetricSource::FailedPercent),
         ("served", _) => return Ok(MetricSource::ServedRequests),
         ("demand", _) => return Ok(MetricSource::Demand),
-        (_, Some(metric)) => return Ok(MetricSource::LabMetric(metric.name)),
+        (_, Some(measure)) => return Ok(MetricSource::Reading(measure)),
         (_, None) => {}
     }
 

@@ -377,7 +377,7 @@ impl OnCallShift {
     }
 
     fn sample_metrics(&mut self) {
-        let totals = self.run.requests().map(|log| log.history().totals()).unwrap_or_default();
+        let totals = self.run.requests().history().totals();
         let served = totals.served().saturating_sub(self.previous_totals.served());
         let shed = self.demand_and_admitted_load.0.saturating_sub(self.demand_and_admitted_load.1);
         let failed = totals.harmed().saturating_sub(self.previous_totals.harmed()) + shed;
@@ -400,7 +400,7 @@ impl OnCallShift {
         let charts = self.outage.charts.iter().map(|chart| &chart.figure);
         let metrics = charts.chain(self.outage.log_rules.iter().map(|rule| &rule.metric));
         for (metric, reading) in metrics.zip(&mut self.metric_samples) {
-            reading.record(metric, &scene, traffic);
+            reading.record(metric, &*self.run, &scene, traffic);
         }
     }
 

@@ -1,6 +1,6 @@
 //! Reads a lab's `practice.txt`, whose format is in `docs/practice.md`.
 
-use faultline_kit::{Lab, Setup};
+use faultline_kit::Lab;
 use faultline_rulebook::keyed::{self, Field, Section};
 
 /// A kind of decision.
@@ -59,7 +59,7 @@ impl Book {
 
     /// Returns a lab's book, or an error that names a line of its file.
     pub fn try_of(lab: &'static Lab) -> Result<Book, String> {
-        Book::parse(Setup::new(lab, 1).start()?.practice())
+        Book::parse(lab.practice)
     }
 
     fn parse(text: &'static str) -> Result<Book, String> {

@@ -238,7 +238,7 @@ pub fn story_series(lab: &'static Lab) -> Result<Vec<Slide>, String> {
 /// Captures the opening of a lab's story, with the problem that it poses.
 fn story_opening(lab: &'static Lab) -> Result<Slide, String> {
     let mut session = Story::opening(lab, 1)?;
-    let story = Story::of(&session);
+    let story = Story::of(session.lab());
     let script_caption = AuthorText::new(translate(story.problem)).to_plain();
 
     let mut slide = Slide { script_caption, ..Slide::now(&mut session) };

@@ -30,8 +30,6 @@ readings! {
     fact flag "fading" => facts.is_fading(),
     /// The service is in use, and no user is failing or waiting.
     fact flag "served" => facts.is_in_use() && run.service().failing == 0 && facts.waiting() == 0,
-    /// The latest requests were served, and none was harmed in the last 250 ms.
-    fact flag "latest-served" => facts.were_latest_requests_served(),
     /// The users that are not served.
     fact count "failing" => run.service().failing,
     /// The users of the service.
@@ -72,10 +70,10 @@ readings! {
     /// There is lasting damage.
     fact flag "damaged" => run.requests().damage().is_some(),
     /// The invariant of this name has been violated.
-    fact flag "violated"(name: &str) => run.violations().iter().any(|it| it.invariant == name),
+    fact flag "violated"(name: &str) => facts.scene().violations.iter().any(|it| it.invariant == name),
     /// The time since the invariant of this name was violated.
     fact time "since-violation"(name: &str) => {
-        facts.since(run.violations().iter().find(|it| it.invariant == name).map(|it| it.time))
+        facts.since(facts.scene().violations.iter().find(|it| it.invariant == name).map(|it| it.time))
     },
 
     /// The faults that are present.
@@ -200,13 +198,6 @@ impl<'a> Facts<'a> {
 
     fn is_fading(&self) -> bool {
         self.is_failing() && self.run.requests().is_failure_fading()
-    }
-
-    fn were_latest_requests_served(&self) -> bool {
-        let (width, bars) = self.run.requests().history().intervals();
-        let since = self.run.now().0.saturating_sub(Span::from_ms(250).0);
-        let mut recent = bars.iter().skip((since / width.0) as usize + 1);
-        bars.last().is_some_and(|bar| bar.served() > 0) && recent.all(|bar| bar.harmed() == 0)
     }
 
     /// Returns whether any user has had an answer, and the service has users now.

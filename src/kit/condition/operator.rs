@@ -101,6 +101,6 @@ mod tests {
             assert_eq!(operator.apply(nodes("n1 n2"), nodes("n3 n2")), Ok(result));
         }
 
-        assert_eq!(apply(Operator::Equal, nodes("n1 n2"), nodes("n2 n1")), Ok(true.into()));
+        assert_eq!(Operator::Equal.apply(nodes("n1 n2"), nodes("n2 n1")), Ok(true.into()));
     }
 }

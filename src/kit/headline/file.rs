@@ -6,10 +6,9 @@ use std::rc::Rc;
 use faultline_rulebook::keyed::{self, Field, Section};
 use faultline_sim::language::{Message, translate, translate_plural};
 use faultline_sim::stage::Priority;
-use faultline_sim::{Claim, Fact};
+use faultline_sim::{Claim, Fact, Reading};
 
 use super::sentence::{Sentence, placeholders};
-use crate::Lab;
 use crate::condition::{Expression, Facts};
 
 /// The keys of an entry.
@@ -59,28 +58,29 @@ struct Template {
 }
 
 impl HeadlineFile {
-    /// Parses a file with the readings of a lab. An error names the line.
-    pub fn parse(text: &'static str, lab: &Lab) -> Result<HeadlineFile, String> {
+    /// Parses a file with a lab's own readings. An error names the line.
+    pub fn parse(text: &'static str, readings: &'static [Reading]) -> Result<HeadlineFile, String> {
         let sections = keyed::sections(text)?;
-        let entries = sections.iter().map(|section| Entry::parse(section, lab));
+        let entries = sections.iter().map(|section| Entry::parse(section, readings));
         Ok(HeadlineFile { entries: entries.collect::<Result<_, _>>()? })
     }
 
     /// Parses a file once per lab and thread. A malformed file has no entries; every lab's tests rule that out.
-    pub fn cached(text: &'static str, lab: &'static Lab) -> Rc<HeadlineFile> {
-        type Parsed = (&'static str, &'static Lab, Rc<HeadlineFile>);
+    pub fn cached(text: &'static str, readings: &'static [Reading]) -> Rc<HeadlineFile> {
+        type Parsed = (&'static str, &'static [Reading], Rc<HeadlineFile>);
         thread_local! {
             static FILES: RefCell<Vec<Parsed>> = const { RefCell::new(Vec::new()) };
         }
 
         FILES.with_borrow_mut(|files| {
-            let known =
-                files.iter().position(|it| std::ptr::eq(it.0, text) && std::ptr::eq(it.1, lab));
+            let known = files
+                .iter()
+                .position(|it| std::ptr::eq(it.0, text) && std::ptr::eq(it.1, readings));
             let index = known.unwrap_or_else(|| {
                 files.push((
                     text,
-                    lab,
-                    Rc::new(HeadlineFile::parse(text, lab).unwrap_or_default()),
+                    readings,
+                    Rc::new(HeadlineFile::parse(text, readings).unwrap_or_default()),
                 ));
                 files.len() - 1
             });
@@ -95,7 +95,7 @@ impl HeadlineFile {
 }
 
 impl Entry {
-    fn parse(section: &Section<'static>, lab: &Lab) -> Result<Entry, String> {
+    fn parse(section: &Section<'static>, readings: &'static [Reading]) -> Result<Entry, String> {
         let is_known = |field: &Field| KEYS.contains(&field.key) && field.qualifier.is_empty();
         if let Some(field) = section.fields.iter().find(|field| !is_known(field)) {
             return Err(field.error(format_args!("expected `[id]`, or a key of {KEYS:?}")));
@@ -105,7 +105,7 @@ impl Entry {
         let all = |key: &'static str| section.fields.iter().filter(move |field| field.key == key);
         let value = |key: &'static str| all(key).next().map(|field| field.value);
         let expression = |field: &Field<'static>| {
-            Expression::parse(field.value, lab.readings).map_err(|why| field.error(why))
+            Expression::parse(field.value, readings).map_err(|why| field.error(why))
         };
         let invalid = |why: &str| Err(section.heading.error(format_args!("`{id}` {why}")));
 
@@ -231,7 +231,7 @@ mod tests {
     fn the_count_selects_the_singular_form() {
         let file = HeadlineFile::parse(
             "[down]\npriority: calm\ncount: {nodes}\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
-            &Lab::EMPTY,
+            &[],
         );
         let say = |count| {
             let nodes: Vec<_> = (1..=count).map(faultline_sim::NodeId::server).collect();
@@ -247,7 +247,7 @@ mod tests {
     fn the_count_may_name_its_argument_without_braces() {
         let file = HeadlineFile::parse(
             "[down]\npriority: calm\ncount: nodes\nsay: {nodes} are down.\nsay-one: {nodes} is down.\ntrue: down({nodes})",
-            &Lab::EMPTY,
+            &[],
         );
         let claim = claim!(down, nodes = vec![faultline_sim::NodeId::server(1)]);
         assert_eq!(file.unwrap().entries[0].say(&claim).text, "n1 is down.");
@@ -265,7 +265,7 @@ mod tests {
             ("[a]\npriority: calm\nsay: {unchecked}.\ntrue: failed", 1),
             ("[a]\npriority: calm\nsay: A.\ntrue: failed\n[a]", 5),
         ] {
-            let error = HeadlineFile::parse(text, &Lab::EMPTY).unwrap_err();
+            let error = HeadlineFile::parse(text, &[]).unwrap_err();
             assert!(error.starts_with(&format!("line {line}:")), "{text}: {error}");
         }
     }

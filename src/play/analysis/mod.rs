@@ -3,6 +3,7 @@
 pub mod batch;
 pub mod causes;
 pub mod compare;
+pub mod measure;
 pub mod orders;
 pub mod search;
 pub mod tracing;

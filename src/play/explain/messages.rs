@@ -6,6 +6,8 @@ use faultline_kit::headline::{Entry, HeadlineFile};
 use faultline_kit::{Lab, LabelKey, Run, Setup};
 use faultline_rulebook::reasons;
 use faultline_sim::language::{Message, in_english};
+use faultline_sim::reading::COMMON;
+use faultline_sim::{Reading, ReadingKind};
 
 use crate::explain::headline::{GENERAL_HEADLINES, audience_messages};
 use crate::explain::names::words::TIMER_CONTEXT;
@@ -42,8 +44,9 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
     }
 
     in_english(|| {
+        list.add_story(&Story::of(lab));
+        list.0.extend(headlines(lab.headlines, lab.readings));
         if let Ok(run) = Setup::new(lab, 1).start() {
-            list.add_story(&Story::parse(run.story(), lab).unwrap_or_default());
             list.add_run(run.as_ref());
         }
         list.add_scenarios(lab);
@@ -51,6 +54,7 @@ pub fn of_lab(lab: &'static Lab) -> Vec<Message> {
 
     list.add_settings(lab);
     list.add_definitions(lab);
+    list.add_metrics(lab.readings);
     list.finish()
 }
 
@@ -73,19 +77,21 @@ pub fn of_rules(lab: &Lab) -> Vec<Message> {
 
 /// Returns the texts that belong to no lab: the general headlines, the nouns for users and the timers.
 pub fn shared() -> Vec<Message> {
-    let (mut about_users, others): (Vec<_>, Vec<_>) =
-        headlines(GENERAL_HEADLINES).into_iter().partition(|it| it.english.contains("{audience}"));
+    let (mut about_users, others): (Vec<_>, Vec<_>) = headlines(GENERAL_HEADLINES, &[])
+        .into_iter()
+        .partition(|it| it.english.contains("{audience}"));
     about_users.extend(USER_SENTENCES.map(|it| Message::new(it, "headline of a moment")));
 
     let mut list = List([others, audience_messages(&about_users)].concat());
+    list.add_metrics(COMMON);
     for name in TIMER_NAMES.split(' ') {
         list.0.push(Message::new(name, "as in “the {timer} timer”").in_context(TIMER_CONTEXT));
     }
     list.finish()
 }
 
-fn headlines(file: &'static str) -> Vec<Message> {
-    HeadlineFile::cached(file).entries.iter().flat_map(Entry::messages).collect()
+fn headlines(file: &'static str, readings: &'static [Reading]) -> Vec<Message> {
+    HeadlineFile::cached(file, readings).entries.iter().flat_map(Entry::messages).collect()
 }
 
 #[derive(Default)]
@@ -120,10 +126,10 @@ impl List {
     }
 
     fn add_story(&mut self, story: &Story) {
-        self.add(story.measure.title, "name of the story's figure");
+        self.add(story.figure.title, "name of the story's figure");
         self.add(story.problem, "opening of the story: the problem");
         self.add(story.mechanism, "opening of the story: the mechanism");
-        if let Some([one, several]) = story.measure.noun() {
+        if let Some([one, several]) = story.figure.noun {
             self.0.push(Message::new(one, "follows the story's figure").with_plural(several));
         }
 
@@ -142,8 +148,7 @@ impl List {
     }
 
     fn add_run(&mut self, run: &dyn Run) {
-        self.0.extend(headlines(run.headlines()));
-        for metric in run.scene().metrics {
+        for metric in run.metrics() {
             if !SYMBOLS.contains(&metric.unit) && !metric.name.contains(metric.unit) {
                 self.add(metric.unit.trim_end_matches('s'), "unit after the number 1");
             }
@@ -200,8 +205,15 @@ impl List {
         }
     }
 
+    fn add_metrics(&mut self, readings: &[Reading]) {
+        for metric in readings.iter().filter(|it| it.kind == ReadingKind::Metric) {
+            self.add(metric.name, "name of a metric");
+            self.add(metric.unit.symbol(), "unit after a number");
+        }
+    }
+
     fn add_definitions(&mut self, lab: &Lab) {
-        for property in lab.invariants.iter().chain(lab.goals) {
+        for property in lab.invariants.iter().copied().chain(lab.goals().map(Into::into)) {
             self.add_keyword(property.name, "name of a property that is checked");
             self.add(property.means, "the property");
         }

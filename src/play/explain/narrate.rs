@@ -328,12 +328,9 @@ fn most_important_stage_change(changes: &[StageChange]) -> Option<&StageChange> 
 
 fn describe_stage_change(change: &StageChange) -> String {
     let StageChange { fault, stage, note, service, .. } = change;
-    let note = match (fault, note.as_str()) {
-        (Some(fault), "") => fault.to_string(),
-        _ => service
-            .as_deref()
-            .and_then(note_without_requests)
-            .unwrap_or_else(|| translate(note).into()),
+    let note = match fault {
+        Some(fault) if *note == faultline_sim::Phrase::default() => fault.to_string(),
+        _ => service.as_deref().and_then(note_without_requests).unwrap_or_else(|| note.to_string()),
     };
     tr!("{stage}: {note}.", stage = capitalized_unless_name(translate(stage.word())))
 }

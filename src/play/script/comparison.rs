@@ -1,48 +1,27 @@
-//! A condition that compares a node's field or a metric with a value: `n1 term > 1`, `customers harmed 30`.
+//! Parses a condition that compares a node's field or a reading with a value: `n1 term > 1`, `customers harmed 30`.
 
-use std::cmp::Ordering::{self, Equal, Greater, Less};
-
+use faultline_kit::condition::{Expression, Facts, FieldTest, Operator};
 use faultline_kit::{Lab, Run};
-use faultline_sim::{Condition, FieldType, Metric, NodeId, Outcome, Span, Value, tr};
+use faultline_sim::{Condition, Fact, FieldType, NodeId, ReadingKind, Unit, Value, tr};
 
 use super::parse::{parse_node_id, parse_party};
-use super::{Party, suggest, values};
+use super::term::{check_nodes, parse_operand};
+use super::{Party, Term, suggest, values};
 
-/// Each operator with the orderings that satisfy it. None begins with an earlier one.
-const OPERATORS: [(&str, &[Ordering]); 10] = [
-    ("<=", &[Less, Equal]),
-    ("≤", &[Less, Equal]),
-    (">=", &[Greater, Equal]),
-    ("≥", &[Greater, Equal]),
-    ("!=", &[Less, Greater]),
-    ("≠", &[Less, Greater]),
-    ("==", &[Equal]),
-    ("=", &[Equal]),
-    ("<", &[Less]),
-    (">", &[Greater]),
+/// The spellings of the operators. None begins with an earlier one.
+const OPERATORS: [(&str, Operator); 10] = [
+    ("<=", Operator::AtMost),
+    ("≤", Operator::AtMost),
+    (">=", Operator::AtLeast),
+    ("≥", Operator::AtLeast),
+    ("!=", Operator::Unequal),
+    ("≠", Operator::Unequal),
+    ("==", Operator::Equal),
+    ("=", Operator::Equal),
+    ("<", Operator::Less),
+    (">", Operator::Greater),
 ];
 const NAME_WORDS_MAX: usize = 12;
-const TIME_UNIT: &str = "µs";
-
-/// The metrics that count requests, in every lab.
-const REQUEST_METRICS: [(&str, Outcome); 6] = [
-    ("requests correct", Outcome::Correct),
-    ("requests degraded", Outcome::Degraded),
-    ("requests wrong", Outcome::Wrong),
-    ("requests refused", Outcome::Refused),
-    ("requests late", Outcome::Late),
-    ("requests unanswered", Outcome::Unanswered),
-];
-
-/// Returns the metrics that a condition can name.
-pub fn metrics(run: &dyn Run) -> Vec<Metric> {
-    let requests = REQUEST_METRICS.map(|(name, it)| (name, super::verdict::request_count(run, it)));
-    let common = requests.into_iter().chain([("faults", run.faults().len() as u64)]);
-    run.metrics()
-        .into_iter()
-        .chain(common.map(|(name, value)| Metric { name, unit: "", value }))
-        .collect()
-}
 
 /// Describes the values of a type.
 pub fn valid_values(kind: FieldType) -> String {
@@ -56,43 +35,54 @@ pub fn valid_values(kind: FieldType) -> String {
     }
 }
 
-/// A condition on a metric or on a node's field.
+/// A condition on a reading or on a node's field. Without an operator and a value, anything but an empty value or zero
+/// satisfies it.
 #[derive(Clone, Debug)]
-pub struct Comparison {
-    /// The node whose field is compared, or `None` for a metric.
-    owner: Option<Party>,
-    name: String,
-    /// Without an operator and a value, anything but an empty value or zero satisfies the comparison.
-    test: Option<(&'static [Ordering], Value)>,
+pub(super) enum Comparison {
+    Reading(Term, Option<(Operator, Expression)>),
+    Field(Party, FieldTest),
 }
 
 impl Comparison {
     /// Parses a comparison with the names and types of a run.
     pub fn parse(text: &str, lab: &'static Lab, run: &dyn Run) -> Result<Comparison, String> {
         let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
-        let Ok(owner) = parse_party(first, lab) else { return Comparison::of_metric(text, run) };
-        // A metric may begin with the name of a role or of a part.
+        let Ok(owner) = parse_party(first, lab) else { return Comparison::of_reading(text, lab) };
+        // A reading may begin with the name of a role or of a part.
         Comparison::of_field(owner, rest, lab, run).or_else(|error| {
             let is_word = owner.check(run).is_err() && lab.designer.is_some();
-            Comparison::of_metric(text, run)
-                .map_err(|other| if is_word { format!("{error}; {other}") } else { error })
+            let reading = Comparison::of_reading(text, lab);
+            reading.map_err(|other| if is_word { format!("{error}; {other}") } else { error })
         })
     }
 
-    pub(super) fn of_metric(text: &str, run: &dyn Run) -> Result<Comparison, String> {
-        let metrics = metrics(run);
-        let found = split_name(text, |typed| metrics.iter().find(|it| is_name(typed, it.name)));
-        let Some((Metric { name, unit, .. }, rest)) = found else {
-            let metrics = quoted_list(metrics.iter().map(|it| it.name));
-            return Err(tr!("`{text}` names no metric; the metrics are {metrics}"));
+    pub fn of_reading(text: &str, lab: &Lab) -> Result<Comparison, String> {
+        let unknown = || {
+            let metrics = lab.all_readings().filter(|it| it.kind == ReadingKind::Metric);
+            let metrics = quoted_list(metrics.map(|it| it.name));
+            tr!("`{text}` names no metric; the metrics are {metrics}")
         };
+        let (term, rest) = Term::split(text, lab).ok_or_else(unknown)?;
+        let term = term?;
+        if rest.is_empty() {
+            return Ok(Comparison::Reading(term, None));
+        }
 
+        // Words that merely begin with a reading's name are more likely a misspelt name than a value.
         let (operator, typed) = split_operator(rest);
-        let value = match *unit {
-            TIME_UNIT if typed != "0" => Value::Number(values::span(typed, "")?.us()),
-            _ => Value::Number(values::whole(typed.strip_suffix(unit).unwrap_or(typed))?),
+        let is_equality = matches!(operator, Operator::Equal | Operator::Unequal);
+        let is_valid = match term.reading.unit {
+            Unit::Count(_) | Unit::Time => typed != rest || !typed.starts_with(char::is_alphabetic),
+            Unit::Flag | Unit::Text | Unit::Nodes => {
+                is_equality && typed != rest && !typed.is_empty()
+            }
         };
-        Ok(Comparison { owner: None, name: name.to_string(), test: Some((operator, value)) })
+        if !is_valid {
+            return Err(unknown());
+        }
+
+        let wanted = parse_operand(typed, term.reading.unit, lab)?;
+        Ok(Comparison::Reading(term, Some((operator, wanted))))
     }
 
     fn of_field(
@@ -117,8 +107,8 @@ impl Comparison {
         };
 
         let (operator, typed) = split_operator(rest);
-        let is_equality = operator.contains(&Less) == operator.contains(&Greater);
-        let test = match parse_value(typed, kind, lab, run)? {
+        let is_equality = matches!(operator, Operator::Equal | Operator::Unequal);
+        let wanted = match parse_value(typed, kind, lab, run)? {
             _ if rest.is_empty() => None,
             Some(value) if is_equality || matches!(value, Value::Number(_)) => {
                 Some((operator, value))
@@ -131,58 +121,72 @@ impl Comparison {
             }
         };
 
-        Ok(Comparison { owner: Some(owner), name: name.into(), test })
+        Ok(Comparison::Field(owner, FieldTest { name: name.into(), wanted }))
     }
 
-    /// Returns whether the condition is true of the run.
-    pub fn holds(&self, run: &dyn Run) -> bool {
-        self.actual(run).is_some_and(|(actual, _)| self.accepts(actual))
+    /// Returns whether the comparison has a text, whose spelling must be kept.
+    pub fn has_free_text(&self) -> bool {
+        matches!(self, Comparison::Reading(Term { reading, .. }, wanted)
+            if reading.parameters.contains(&Unit::Text) || reading.unit == Unit::Text && wanted.is_some())
     }
 
-    fn accepts(&self, actual: Value) -> bool {
-        match (&self.test, canonical(actual)) {
-            (None, actual) => {
-                !matches!(actual, Value::None | Value::Flag(false) | Value::Number(0))
+    /// Fails if the comparison names a node or a metric that the run does not have.
+    pub fn check(&self, run: &dyn Run) -> Result<(), String> {
+        let Comparison::Reading(term, wanted) = self else { return Ok(()) };
+        term.check(run)?;
+        wanted.iter().try_for_each(|(_, it)| check_nodes(it, run))
+    }
+
+    pub fn expression(self) -> Expression {
+        match self {
+            Comparison::Reading(term, None) => Expression::IsSet(Box::new(term.expression())),
+            Comparison::Reading(term, Some((operator, wanted))) => {
+                term.expression().join(operator, wanted)
             }
-            (Some((operator, Value::Number(wanted))), Value::Number(actual)) => {
-                operator.contains(&actual.cmp(wanted))
+            Comparison::Field(Party::Selector(it), test) => {
+                Expression::Field(Box::new(Expression::read(it)), test)
             }
-            (Some((operator, wanted)), actual) => {
-                let is_equal = wanted
-                    .to_string()
-                    .eq_ignore_ascii_case(actual.to_string().trim_end_matches('.'));
-                *operator == if is_equal { &[Equal][..] } else { &[Less, Greater] }
+            Comparison::Field(Party::Node(it), test) => {
+                Expression::Field(Box::new(Expression::Literal(it.into())), test)
+            }
+            Comparison::Field(Party::Anybody, test) => {
+                Expression::Field(Box::new(Term::common("all").expression()), test)
             }
         }
     }
 
     /// States the actual value, for a failed expectation.
-    pub(crate) fn describe_actual(&self, run: &dyn Run) -> String {
-        let name = self.owner.map_or(self.name.clone(), |owner| format!("{owner} {}", self.name));
-        match self.actual(run) {
-            Some((Value::Number(us), TIME_UNIT)) => format!("`{name}` is {}", Span(us).to_script()),
-            Some((value, _)) => format!("`{name}` is {value}"),
-            None if self.owner_has_crashed(run) => format!("a crashed node has no `{}`", self.name),
-            None => format!("there is no `{name}` now"),
-        }
-    }
-
-    fn owner_has_crashed(&self, run: &dyn Run) -> bool {
-        let is_owner = |node| self.owner.is_some_and(|owner| owner.includes(node, run));
-        run.outline().nodes.iter().any(|it| it.condition == Condition::Down && is_owner(it.id))
-    }
-
-    /// Returns the current value and its unit. Of several replicas, one that fails the comparison decides.
-    fn actual(&self, run: &dyn Run) -> Option<(Value, &'static str)> {
-        let Some(owner) = self.owner else {
-            let metric = metrics(run).into_iter().find(|it| it.name == self.name)?;
-            return Some((Value::Number(metric.value), metric.unit));
+    pub fn describe_actual(&self, run: &dyn Run) -> String {
+        let (name, value) = match self {
+            Comparison::Reading(term, _) => {
+                (term.to_string(), term.value(&Facts::of(run)).map(script_value))
+            }
+            Comparison::Field(owner, test) => {
+                let scene = run.outline();
+                let nodes = scene.nodes.iter().filter(|it| owner.includes(it.id, run));
+                let owners: Vec<NodeId> = nodes.clone().map(|it| it.id).collect();
+                let value = test.deciding_value(&owners, &scene).map(Value::to_string);
+                if value.is_none() && nodes.clone().any(|it| it.condition == Condition::Down) {
+                    return format!("a crashed node has no `{}`", test.name);
+                }
+                (format!("{owner} {}", test.name), value)
+            }
         };
-        let nodes = run.outline().nodes.into_iter().filter(|it| owner.includes(it.id, run));
-        // The view of a crashed node is its last state before the crash, which is gone from its memory.
-        let nodes = nodes.filter(|it| it.condition != Condition::Down);
-        let fields = nodes.flat_map(|it| it.view.fields).filter(|it| it.name == self.name);
-        Some((fields.map(|it| it.value).min_by_key(|it| self.accepts(it.clone()))?, ""))
+        value.map_or_else(
+            || format!("there is no `{name}` now"),
+            |value| format!("`{name}` is {value}"),
+        )
+    }
+}
+
+/// Writes a value as a script does.
+fn script_value(value: Fact) -> String {
+    match value {
+        Fact::Flag(flag) => Value::Flag(flag).to_string(),
+        Fact::Number(number) => number.to_string(),
+        Fact::Span(span) => span.to_script(),
+        Fact::Text(text) => format!("“{text}”"),
+        Fact::Nodes(nodes) => Value::Nodes(nodes).to_string(),
     }
 }
 
@@ -209,7 +213,7 @@ fn parse_value(
             let words = list.split([',', ' ']).filter(|word| !word.is_empty());
             let nodes: Option<Vec<NodeId>> = words.map(|it| parse_node_id(lab, it).ok()).collect();
             nodes.iter().flatten().try_for_each(|it| Party::Node(*it).check(run))?;
-            nodes.map(|nodes| canonical(Value::Nodes(nodes)))
+            nodes.map(Value::Nodes)
         }
         (FieldType::Number | FieldType::Any, _) if let Ok(number) = values::whole(typed) => {
             Some(Value::Number(number))
@@ -217,13 +221,6 @@ fn parse_value(
         (FieldType::Number, _) => None,
         _ => Some(Value::Text(typed.into())),
     })
-}
-
-/// Gives each set of nodes one form.
-fn canonical(value: Value) -> Value {
-    let Value::Nodes(mut nodes) = value else { return value };
-    nodes.sort();
-    if nodes.is_empty() { Value::None } else { Value::Nodes(nodes) }
 }
 
 fn is_operator(c: char) -> bool {
@@ -240,7 +237,10 @@ pub(super) fn is_quantity(text: &str) -> bool {
 }
 
 /// Splits off the longest beginning of `text` that `find` accepts.
-fn split_name<'a, T>(text: &'a str, find: impl Fn(&'a str) -> Option<T>) -> Option<(T, &'a str)> {
+pub(super) fn split_name<'a, T>(
+    text: &'a str,
+    find: impl Fn(&'a str) -> Option<T>,
+) -> Option<(T, &'a str)> {
     let head = text.split(is_operator).next().unwrap_or_default();
     let ends = head.match_indices(' ').map(|(end, _)| end).chain([head.len()]);
     ends.take(NAME_WORDS_MAX)
@@ -248,14 +248,14 @@ fn split_name<'a, T>(text: &'a str, find: impl Fn(&'a str) -> Option<T>) -> Opti
         .last()
 }
 
-fn split_operator(text: &str) -> (&'static [Ordering], &str) {
+fn split_operator(text: &str) -> (Operator, &str) {
     let found =
         OPERATORS.iter().find_map(|(sign, it)| Some((*it, text.strip_prefix(sign)?.trim_start())));
-    found.unwrap_or((&[Equal], text))
+    found.unwrap_or((Operator::Equal, text))
 }
 
 /// Compares names without case, punctuation and the article, which the normalization of a line drops.
-fn is_name(typed: &str, name: &str) -> bool {
+pub(super) fn is_name(typed: &str, name: &str) -> bool {
     suggest::is_same_name(typed, name) || suggest::is_same_name(typed, &name.replace(" the ", " "))
 }
 

@@ -38,6 +38,7 @@ pub mod runner;
 mod runner_tests;
 pub mod setup;
 pub mod suggest;
+mod term;
 pub mod values;
 mod verb;
 mod verdict;
@@ -47,7 +48,7 @@ use std::str::FromStr;
 
 use faultline_kit::{Definition, Lab, Listing, Setup, catalogue};
 use faultline_sim::quotation::abridge;
-use faultline_sim::{Input, NodeId, Span, StepIndex, Time};
+use faultline_sim::{Input, NodeId, Reading, Span, StepIndex, Time};
 
 pub use action::{Names, Template};
 pub use check::{Finding, Reviewed, check, find, review};
@@ -55,6 +56,7 @@ pub use check::{condition_errors, started_run};
 pub use message_pattern::MessagePattern;
 pub use predicate::Predicate;
 pub use suggest::{lab_named, no_scenario};
+pub use term::Term;
 pub use verb::{ActionWords, Arguments, Verb};
 pub use verdict::{VERDICTS, VerdictCondition};
 
@@ -162,12 +164,12 @@ pub enum Condition {
     /// A matching message has just been sent.
     Sent(MessagePattern),
     /// The selector resolves to this node, or to any node.
-    Role(&'static str, Option<NodeId>),
+    Role(&'static Reading, Option<NodeId>),
     /// A goal of the lab holds.
-    Goal(&'static str),
+    Goal(&'static Reading),
     /// An invariant of the lab has not been violated so far.
     Invariant(&'static str),
-    /// A field of this node, or else a quantity of the whole run, compares with a value (`term > 2`) or is not empty
+    /// A field of this node, or else a reading, compares with a value (`term > 2`) or is not empty
     /// (`asks`). Only a node that has started has fields, so the words are parsed by a [`Predicate`].
     Comparison(Option<NodeId>, String),
     /// The negation of any condition except `Sent`.
@@ -186,7 +188,7 @@ pub enum Party {
     /// A specific node.
     Node(NodeId),
     /// The node that the selector currently resolves to.
-    Selector(&'static str),
+    Selector(&'static Reading),
 }
 
 /// The effect of a script line.
@@ -354,10 +356,9 @@ impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Condition::Sent(pattern) => write!(f, "sent {pattern}"),
-            Condition::Role(selector, Some(node)) => write!(f, "{selector} {node}"),
-            Condition::Role(name, None) | Condition::Goal(name) | Condition::Invariant(name) => {
-                f.write_str(name)
-            }
+            Condition::Role(selector, Some(node)) => write!(f, "{} {node}", selector.name),
+            Condition::Role(reading, None) | Condition::Goal(reading) => f.write_str(reading.name),
+            Condition::Invariant(name) => f.write_str(name),
             Condition::Comparison(Some(node), words) => write!(f, "{node} {words}"),
             Condition::Comparison(None, words) => f.write_str(words),
             Condition::Verdict(verdict) => write!(f, "{verdict}"),
@@ -375,7 +376,7 @@ impl fmt::Display for Party {
         match self {
             Party::Anybody => f.write_str("*"),
             Party::Node(node) => write!(f, "{node}"),
-            Party::Selector(selector) => f.write_str(selector),
+            Party::Selector(selector) => f.write_str(selector.name),
         }
     }
 }

@@ -10,7 +10,7 @@ impl Party {
         match self {
             Party::Anybody => true,
             Party::Node(name) => name.covers(node),
-            Party::Selector(selector) => run.find(selector) == Some(node),
+            Party::Selector(selector) => run.selected(selector) == Some(node),
         }
     }
 

@@ -1,7 +1,9 @@
-//! Checks and evaluates conditions, for scripts, lessons, stories and measures.
+//! Translates the conditions of scripts, lessons, stories and measures into expressions.
 
+use std::borrow::Cow;
 use std::cell::OnceCell;
 
+use faultline_kit::condition::{Expression, Facts, Operator};
 use faultline_kit::{Lab, Run};
 use faultline_sim::tr;
 use faultline_sim::view::Envelope;
@@ -13,113 +15,137 @@ use super::{Condition, Party};
 #[derive(Clone)]
 pub struct Predicate {
     lab: &'static Lab,
-    is_negated: bool,
-    /// The condition without its `not`.
-    test: Condition,
-    /// The parsed form of a comparison, once it has been used.
-    comparison: OnceCell<Comparison>,
-    /// The conditions that `and` joins.
-    parts: Vec<Predicate>,
+    condition: Condition,
+    /// The condition with its names resolved. A field's name can be resolved only once its node has started.
+    expression: OnceCell<Expression>,
 }
 
 impl Predicate {
     /// Prepares a condition of this lab.
     pub fn new(condition: &Condition, lab: &'static Lab) -> Predicate {
-        let (is_negated, test) = match condition {
-            Condition::Not(inner) => (true, &**inner),
-            other => (false, other),
-        };
-        let parts = match test {
-            Condition::All(parts) => parts.iter().map(|it| Predicate::new(it, lab)).collect(),
-            _ => Vec::new(),
-        };
-        Predicate { lab, is_negated, test: test.clone(), comparison: OnceCell::new(), parts }
+        Predicate { lab, condition: condition.clone(), expression: OnceCell::new() }
     }
 
     /// Fails if the condition names something that the run does not have. Its nodes must have started.
     pub fn check(&self, run: &dyn Run) -> Result<(), String> {
-        match &self.test {
-            Condition::Sent(pattern) => pattern.check(run),
-            Condition::Role(_, Some(node)) => Party::Node(*node).check(run),
-            text @ Condition::Comparison(..)
-                if self.is_negated
-                    && Comparison::of_metric(&format!("not {text}"), run).is_ok() =>
-            {
-                Err(tr!(
-                    "`not` also begins the name of a metric; write `not-{text}` for it, or reverse the comparison"
-                ))
-            }
-            Condition::Comparison(..) => self.comparison(run).map(drop),
-            _ => self.parts.iter().try_for_each(|it| it.check(run)),
-        }
+        self.check_part(&self.condition, run)
     }
 
     /// Returns whether the condition holds now. Without a verdict, neither it nor its negation holds.
     pub fn holds(&self, run: &dyn Run) -> bool {
-        self.verdict(run) == Some(!self.is_negated)
+        self.verdict(run) == Some(true)
     }
 
     /// Returns whether this condition waits for the message.
     pub fn awaits(&self, message: &Envelope, run: &dyn Run) -> bool {
-        matches!(&self.test, Condition::Sent(pattern) if pattern.matches(message, run))
+        matches!(&self.condition, Condition::Sent(pattern) if pattern.matches(message, run))
     }
 
     /// Fails with the actual state, unless the condition is valid and holds.
     pub fn expect(&self, run: &dyn Run) -> Result<(), String> {
         self.check(run)?;
-        let holds = self.verdict(run).ok_or("this run has not been checked for it")?;
-        Err(match &self.test {
-            _ if holds != self.is_negated => return Ok(()),
-            Condition::Role(role, _) => run
-                .find(role)
-                .map_or(format!("there is no `{role}`"), |it| format!("`{role}` is {it}")),
+        if self.verdict(run).ok_or("this run has not been checked for it")? {
+            return Ok(());
+        }
+
+        let (test, holds) = match &self.condition {
+            Condition::Not(inner) => (&**inner, true),
+            other => (other, false),
+        };
+        Err(match test {
+            Condition::Role(role, _) => match run.selected(role) {
+                Some(node) => format!("`{}` is {node}", role.name),
+                None => format!("there is no `{}`", role.name),
+            },
             Condition::Verdict(verdict) => verdict.describe_actual(run),
             Condition::All(parts)
-                if let Some(index) = self.parts.iter().position(|it| !it.holds(run)) =>
+                if let Some(part) =
+                    parts.iter().find(|it| !Predicate::new(it, self.lab).holds(run)) =>
             {
-                format!("`{}` does not hold", parts[index])
+                format!("`{part}` does not hold")
             }
-            _ if let Some(it) = self.comparison.get() => it.describe_actual(run),
+            Condition::Comparison(..) => {
+                Comparison::parse(&test.to_string(), self.lab, run)?.describe_actual(run)
+            }
             Condition::Invariant(name)
                 if let Some(it) = run.violations().iter().find(|it| it.invariant == *name) =>
             {
-                it.why.clone()
+                it.why.to_string()
             }
             _ if holds => "it holds".into(),
             _ => "it does not hold".into(),
         })
     }
 
-    fn comparison(&self, run: &dyn Run) -> Result<&Comparison, String> {
-        if let Some(parsed) = self.comparison.get() {
-            return Ok(parsed);
+    fn check_part(&self, part: &Condition, run: &dyn Run) -> Result<(), String> {
+        match part {
+            Condition::Sent(pattern) => pattern.check(run),
+            Condition::Role(_, Some(node)) => Party::Node(*node).check(run),
+            Condition::Not(text)
+                if matches!(**text, Condition::Comparison(..))
+                    && Comparison::of_reading(&part.to_string(), self.lab).is_ok() =>
+            {
+                Err(tr!(
+                    "`not` also begins the name of a metric; write `not-{text}` for it, or reverse the comparison"
+                ))
+            }
+            Condition::Not(inner) => self.check_part(inner, run),
+            Condition::Comparison(..) => {
+                Comparison::parse(&part.to_string(), self.lab, run)?.check(run)
+            }
+            Condition::All(parts) => parts.iter().try_for_each(|it| self.check_part(it, run)),
+            _ => Ok(()),
         }
-        let parsed = Comparison::parse(&self.test.to_string(), self.lab, run)?;
-        Ok(self.comparison.get_or_init(|| parsed))
     }
 
-    /// Evaluates the test without its `not`. An invalid comparison is false, so that a saved run still plays.
     fn verdict(&self, run: &dyn Run) -> Option<bool> {
-        Some(match &self.test {
-            Condition::Sent(_) => false,
-            Condition::Role(role, node) => {
-                run.find(role).is_some_and(|found| node.is_none_or(|it| it.covers(found)))
+        self.expression(run).holds(&Facts::of(run), &[]).ok()
+    }
+
+    fn expression(&self, run: &dyn Run) -> Cow<'_, Expression> {
+        if let Some(resolved) = self.expression.get() {
+            return Cow::Borrowed(resolved);
+        }
+
+        let mut is_resolved = true;
+        let expression = self.translate(&self.condition, run, &mut is_resolved);
+        if is_resolved {
+            Cow::Borrowed(self.expression.get_or_init(|| expression))
+        } else {
+            Cow::Owned(expression)
+        }
+    }
+
+    /// An invalid comparison is false, so that a saved run still plays. It clears `is_resolved`.
+    fn translate(
+        &self,
+        condition: &Condition,
+        run: &dyn Run,
+        is_resolved: &mut bool,
+    ) -> Expression {
+        let never = Expression::Literal(false.into());
+        let or_false = |expression| Expression::OrFalse(Box::new(expression));
+        match condition {
+            Condition::Sent(_) => never,
+            Condition::Role(selector, None) => {
+                Expression::IsSet(Box::new(Expression::read(selector)))
             }
-            Condition::Goal(name) => {
-                (!run.is_undecided(name)).then(|| run.holds(name) == Some(true))?
+            Condition::Role(selector, Some(node)) => Expression::Selects(selector, *node),
+            Condition::Goal(goal) => Expression::Goal(goal),
+            Condition::Invariant(name) => Expression::Invariant(name),
+            Condition::Verdict(verdict) => verdict.expression(),
+            Condition::Comparison(..) => {
+                let comparison = Comparison::parse(&condition.to_string(), self.lab, run);
+                *is_resolved &= comparison.is_ok();
+                comparison.map_or(never, |it| or_false(it.expression()))
             }
-            Condition::Invariant(name)
-                if run.violations().iter().any(|it| it.invariant == *name) =>
-            {
-                false
+            Condition::Not(inner) => {
+                Expression::Not(Box::new(self.translate(inner, run, is_resolved)))
             }
-            Condition::Invariant(name) => {
-                (run.applies(name) && !run.is_undecided(name)).then_some(true)?
+            Condition::All(parts) => {
+                let parts = parts.iter().map(|it| or_false(self.translate(it, run, is_resolved)));
+                parts.reduce(|all, part| all.join(Operator::And, part)).unwrap_or(never)
             }
-            Condition::Verdict(verdict) => verdict.holds(run),
-            Condition::Comparison(..) => self.comparison(run).is_ok_and(|it| it.holds(run)),
-            Condition::Not(_) => Predicate::new(&self.test, self.lab).holds(run),
-            Condition::All(_) => self.parts.iter().all(|it| it.holds(run)),
-        })
+        }
     }
 }

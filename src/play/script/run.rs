@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_kit::{Definition, Lab, Run};
-use faultline_sim::{Input, Scene, Span, Step, StepIndex, Time, Violation};
+use faultline_kit::{Lab, Run};
+use faultline_sim::{Input, Reading, Scene, Span, Step, StepIndex, Time, Violation};
 
 use super::runner::{Problem, ProblemKind, ScriptEffect, ScriptRunner};
 use super::{Script, ScriptError, Trigger};
@@ -174,11 +174,8 @@ impl ScriptPlayer {
             self.problems.push(problem);
         }
 
-        let holds = |goal: &Definition| {
-            (goal.name, run.holds(goal.name) == Some(true) && !run.is_undecided(goal.name))
-        };
-        let counts =
-            |goal: &&Definition| goal.name == self.lab.recovers_to || run.applies(goal.name);
+        let holds = |goal: &Reading| (goal.name, run.is_met(goal) && !run.is_undecided(goal.name));
+        let counts = |goal: &&Reading| goal.name == self.lab.recovers_to || run.applies(goal.name);
         Outcome {
             steps: run.next_step(),
             time: run.now(),
@@ -186,7 +183,7 @@ impl ScriptPlayer {
             violations: run.violations().to_vec(),
             problems: self.problems,
             late: self.late_lines,
-            goals: self.lab.goals.iter().filter(counts).map(holds).collect(),
+            goals: self.lab.goals().filter(counts).map(holds).collect(),
             run,
         }
     }

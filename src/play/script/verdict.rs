@@ -3,11 +3,13 @@
 
 use std::fmt;
 
+use faultline_kit::condition::{Expression, Operator};
 use faultline_kit::{Definition, Run};
-use faultline_sim::faults::{FaultRecord, FaultStage};
+use faultline_sim::faults::FaultStage;
 use faultline_sim::language::translate;
 use faultline_sim::{Outcome, msg, tr};
 
+use super::Term;
 use super::action::{ParseResult, Word};
 use super::parse::{end_column, error_at_column, reject_extra_words};
 
@@ -89,17 +91,6 @@ pub(super) fn verdict_keywords() -> impl Iterator<Item = &'static str> {
     VERDICTS.iter().filter_map(|definition| definition.name.split(' ').next())
 }
 
-/// Returns whether a fault counts as being at a stage. Most stages stay true once reached, but a fault can stop being
-/// latent, masked or recovered.
-fn is_at_stage(fault: &FaultRecord, stage: FaultStage) -> bool {
-    match stage {
-        FaultStage::Latent => !fault.has(FaultStage::Activated) && !fault.has(FaultStage::Detected),
-        FaultStage::Masked => fault.has(FaultStage::Masked) && !fault.has(FaultStage::Error),
-        FaultStage::Recovered => fault.has(FaultStage::Recovered) && !fault.harms(),
-        _ => fault.has(stage),
-    }
-}
-
 impl VerdictCondition {
     /// Parses all of `words` as a verdict condition. Returns `None` if the first word is not a verdict keyword.
     pub(super) fn read(words: &[Word<'_>]) -> ParseResult<Option<VerdictCondition>> {
@@ -150,24 +141,23 @@ impl VerdictCondition {
         reject_extra_words(words, length).map(|()| Some(verdict))
     }
 
-    /// Returns whether the condition currently holds.
-    pub fn holds(self, run: &dyn Run) -> bool {
+    /// Returns the condition as an expression over the common readings.
+    pub(super) fn expression(self) -> Expression {
+        let read = |name: &str| Term::common(name).expression();
+        let equals = |name: &str, count: u64| {
+            read(name).join(Operator::Equal, Expression::Literal(count.into()))
+        };
         match self {
-            VerdictCondition::AnyFaultAtStage(stage) => {
-                let faults = run.faults();
-                let is_open =
-                    stage == FaultStage::Recovered && faults.iter().any(FaultRecord::harms);
-                !is_open && faults.iter().any(|fault| is_at_stage(fault, stage))
+            VerdictCondition::AnyFaultAtStage(stage) => Expression::Stage(None, stage),
+            VerdictCondition::FaultAtStage(number, stage) => Expression::Stage(Some(number), stage),
+            VerdictCondition::FaultCount(count) => equals("faults", count),
+            VerdictCondition::Unserved => read("failed"),
+            VerdictCondition::Damage => read("damaged"),
+            VerdictCondition::RequestCount(_, None) => {
+                Expression::IsSet(Box::new(read(&self.to_string())))
             }
-            VerdictCondition::FaultAtStage(number, stage) => {
-                run.faults().iter().any(|it| u64::from(it.id.0) == number && is_at_stage(it, stage))
-            }
-            VerdictCondition::FaultCount(count) => run.faults().len() as u64 == count,
-            VerdictCondition::Unserved => run.service().failed,
-            VerdictCondition::Damage => run.requests().is_some_and(|log| log.damage().is_some()),
-            VerdictCondition::RequestCount(outcome, None) => request_count(run, outcome) > 0,
             VerdictCondition::RequestCount(outcome, Some(count)) => {
-                request_count(run, outcome) == count
+                equals(&format!("requests {}", outcome.word()), count)
             }
         }
     }
@@ -176,12 +166,12 @@ impl VerdictCondition {
     pub(crate) fn describe_actual(self, run: &dyn Run) -> String {
         match self {
             VerdictCondition::Unserved => run.service().to_string(),
-            VerdictCondition::Damage => match run.requests().and_then(|log| log.damage()) {
-                Some(damage) => damage.into(),
+            VerdictCondition::Damage => match run.requests().damage() {
+                Some(damage) => damage.to_string(),
                 None => "there is none".into(),
             },
             VerdictCondition::RequestCount(outcome, _) => {
-                format!("there are {}", request_count(run, outcome))
+                format!("there are {}", run.requests().history().totals()[outcome])
             }
             VerdictCondition::AnyFaultAtStage(_)
             | VerdictCondition::FaultAtStage(..)
@@ -224,10 +214,6 @@ impl VerdictCondition {
             }
         }
     }
-}
-
-pub(super) fn request_count(run: &dyn Run, outcome: Outcome) -> u64 {
-    run.requests().map_or(0, |log| log.history().totals()[outcome])
 }
 
 impl fmt::Display for VerdictCondition {

@@ -96,8 +96,8 @@ impl Session {
     }
 
     fn resolve_permitted_input(&self, action_template: &Template) -> Result<Input, InputError> {
-        let input =
-            script_runner::resolve_input(action_template, self.run.as_ref()).map_err(InputError)?;
+        let input = script_runner::resolve_input(action_template, self.run.as_ref(), self.lab())
+            .map_err(InputError)?;
         self.check_permitted(&input)?;
         Ok(input)
     }

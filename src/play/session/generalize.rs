@@ -2,7 +2,7 @@
 
 use crate::script::{Action, ActionWords, Condition, Line, Script, Trigger, read_action};
 use crate::session::history::Recorded;
-use faultline_sim::{Input, NodeId, Time};
+use faultline_sim::{Input, NodeId, Reading, Time};
 
 use super::{REPLAY_MAX, Session};
 
@@ -47,14 +47,14 @@ impl Session {
         for recorded in self.inputs().filter(|recorded| !targets_message(&recorded.input)) {
             let role = replaceable_node(&recorded.input)
                 .and_then(|node| self.role_of_node(recorded, node));
-            let act = role.and_then(|role| with_selector(&recorded.input, role, self.lab()));
+            let act = role.and_then(|role| with_selector(&recorded.input, role.name, self.lab()));
 
             // Before the first action, wait until some node has the role.
             if let Some(_) = &act
                 && let Some(role) = role
                 && lines.is_empty()
             {
-                last = self.first_resolved_at(role).unwrap_or(last);
+                last = self.first_resolved_at(role.name).unwrap_or(last);
                 let some = Condition::Role(role, None);
                 lines.push(unnumbered_line(Trigger::When(some.clone()), Action::Expect(some)));
             }
@@ -71,10 +71,10 @@ impl Session {
     }
 
     /// Returns the selector that resolved to `node` just before an input, if any.
-    fn role_of_node(&self, recorded: &Recorded, node: NodeId) -> Option<&'static str> {
+    fn role_of_node(&self, recorded: &Recorded, node: NodeId) -> Option<&'static Reading> {
         let run = self.history().run_at(recorded.step, recorded.time);
-        let mut selectors = self.lab().all_selectors().map(|definition| definition.name);
-        selectors.find(|selector| run.find(selector) == Some(node))
+        let mut selectors = self.lab().all_selectors();
+        selectors.find(|selector| run.selected(selector) == Some(node))
     }
 
     /// Returns the time at which a selector first resolved to a node. Roles change only at turning points, so only the

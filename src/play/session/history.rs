@@ -36,6 +36,9 @@ const BACKLOG_ALLOWANCE_PER_STEP: usize = 2;
 /// Initial distance between keyframes, in steps.
 const INITIAL_KEYFRAME_INTERVAL: StepIndex = 64;
 
+/// Maximum number of cursors.
+const CURSORS_MAX: usize = 4;
+
 /// Number of recorded steps per cache block.
 const STEPS_PER_BLOCK: StepIndex = 256;
 
@@ -82,12 +85,9 @@ pub(crate) struct History {
     pub leadership: Leadership,
     keyframes: Vec<Keyframe>,
     keyframe_interval: StepIndex,
-    /// Snapshot of the run's end, saved while the session is at an earlier position.
-    tip: Option<Rc<dyn Run>>,
-    /// A snapshot before the steps that are about to be replayed often. Keyframes are far apart in a long run.
-    pub bookmark: Option<Rc<dyn Run>>,
-    /// The state after the last block that was replayed, so that reading a run in order replays each step once.
-    after_last_block: Option<Rc<dyn Run>>,
+    /// Snapshots between the keyframes from which a replay is likely to start, oldest first: the run's end, the end of
+    /// the last block that was read, and the start of a walk's next moment.
+    cursors: Vec<Rc<dyn Run>>,
     /// The latest time reached.
     end: Time,
     cached_blocks: BTreeMap<StepIndex, StepBlock>,
@@ -135,9 +135,7 @@ impl History {
             leadership: Leadership::default(),
             keyframes: vec![start],
             keyframe_interval: INITIAL_KEYFRAME_INTERVAL,
-            tip: None,
-            bookmark: None,
-            after_last_block: None,
+            cursors: Vec::new(),
             end: Time::ZERO,
             cached_blocks: BTreeMap::new(),
             access_counter: 0,
@@ -229,8 +227,8 @@ impl History {
         self.marks.push(Mark::of(&step));
         self.leadership.observe(&step, run);
         self.end = step.time;
+        self.cursors.retain(|it| it.now() <= step.time);
         self.remember(step);
-        self.tip = None;
 
         if self.len().is_multiple_of(self.keyframe_interval) {
             self.keyframes.push(Keyframe::capture(run, &self.marks));
@@ -257,15 +255,24 @@ impl History {
     /// Saves `run` as the snapshot of the history's end, provided that `run` is positioned at that end. Called before
     /// seeking elsewhere.
     pub(crate) fn save_tip(&mut self, run: Box<dyn Run>) {
-        let is_latest = self.tip.as_ref().is_none_or(|tip| tip.now() <= run.now());
-        if run.next_step() == self.len() && is_latest {
-            self.tip = Some(Rc::from(run));
+        if run.next_step() == self.len() {
+            self.add_cursor(run);
         }
     }
 
-    /// Returns the saved snapshot of the run's end, if the session is at an earlier position.
+    /// Keeps a state of this run, in place of the oldest cursor that is not the [tip](History::tip).
+    pub fn add_cursor(&mut self, run: Box<dyn Run>) {
+        self.cursors.push(run.into());
+        if self.cursors.len() > CURSORS_MAX {
+            let is_tip = self.tip().is_some_and(|tip| std::ptr::addr_eq(tip, &*self.cursors[0]));
+            self.cursors.remove(usize::from(is_tip));
+        }
+    }
+
+    /// Returns the latest saved snapshot of the run's end, if there is one.
     pub fn tip(&self) -> Option<&dyn Run> {
-        self.tip.as_deref()
+        let at_end = self.cursors.iter().filter(|it| it.next_step() == self.len());
+        at_end.max_by_key(|it| it.now()).map(Rc::as_ref)
     }
 
     /// Reconstructs the run at `position`. Its clock is between the previous step's time and `time`.
@@ -289,25 +296,8 @@ impl History {
         run
     }
 
-    /// Replays the run to renew its snapshots and cached steps, which hold translated text.
+    /// Forgets the cached steps, whose explanations are translated. Snapshots hold no translated text.
     pub fn retranslate(&mut self) {
-        let Ok(mut run) = self.setup.start() else { return };
-        self.bookmark = None;
-        self.after_last_block = None;
-
-        for Keyframe { position, .. } in std::mem::take(&mut self.keyframes) {
-            while run.next_step() < position {
-                self.replay_without_recording(run.as_mut());
-            }
-            self.keyframes.push(Keyframe::capture(run.as_ref(), &self.marks));
-        }
-
-        if let Some(time) = self.tip.take().map(|tip| tip.now()) {
-            let mut tip = self.run_at(self.len(), time);
-            tip.wait_until(time);
-            self.save_tip(tip);
-        }
-
         self.cached_blocks.clear();
         self.recent.clear();
     }
@@ -320,9 +310,7 @@ impl History {
         let kept = self.inputs.partition_point(|recorded| recorded.step < position);
         fork.inputs.truncate(kept);
         fork.keyframes.retain(|keyframe| keyframe.position <= position);
-        fork.tip = None;
-        fork.bookmark = None;
-        fork.after_last_block = None;
+        fork.cursors.clear();
         fork.formats_until = 0;
         fork.recent.retain(|step| step.index < position);
         fork.end = time;
@@ -401,8 +389,8 @@ impl History {
         let after = self.keyframes.partition_point(|keyframe| keyframe.position <= position);
         let keyframe = &self.keyframes[after - 1].run;
 
-        let others = self.bookmark.iter().chain(&self.after_last_block).chain(&self.tip);
-        let earlier = others.filter(|run| run.next_step() <= position && run.now() <= time);
+        let earlier =
+            self.cursors.iter().filter(|run| run.next_step() <= position && run.now() <= time);
         let latest = [keyframe].into_iter().chain(earlier).max_by_key(|run| run.next_step());
         latest.unwrap_or(keyframe).as_ref()
     }
@@ -451,7 +439,7 @@ impl History {
             let mut run = self.run_at(first, self.marks.time_at(first));
             let fresh: Vec<Rc<Step>> =
                 (have..wanted).map(|_| Rc::new(*self.replay(run.as_mut()))).collect();
-            self.after_last_block = Some(run.into());
+            self.add_cursor(run);
             if have == 0 {
                 self.evict_if_full();
             }

@@ -398,7 +398,7 @@ impl Session {
 
     /// Makes it quick to replay the steps that follow `run`, which is an earlier state of the current run.
     pub(crate) fn set_bookmark(&mut self, run: Box<dyn Run>) {
-        self.history_mut().bookmark = Some(run.into());
+        self.history_mut().add_cursor(run);
     }
 
     /// Plays a computed step again with its text, and returns it with the run just after it. `previous` is the run that an
@@ -432,7 +432,7 @@ impl Session {
 
     /// Returns the time and metrics of each keyframe, in order.
     pub fn metrics_known(&self) -> impl Iterator<Item = (Time, Vec<Metric>)> {
-        self.history().snapshots().map(|run| (run.now(), run.scene().metrics))
+        self.history().snapshots().map(|run| (run.now(), run.metrics()))
     }
 
     /// Returns the run that the current one forked from, and the time of the fork.

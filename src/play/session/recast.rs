@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use faultline_kit::run_until;
+use faultline_kit::{Definition, Lab, Placeholder, run_until};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, Look, NodeId};
 
@@ -16,6 +16,7 @@ pub(super) const LEADER: &str = "leader";
 pub(super) struct Cast {
     nodes: Vec<NodeId>,
     clients: Vec<NodeId>,
+    lab: &'static Lab,
 }
 
 impl Cast {
@@ -29,6 +30,7 @@ impl Cast {
         Cast {
             nodes: nodes.iter().map(|it| it.id).collect(),
             clients: clients.map(|it| it.id).collect(),
+            lab: session.lab(),
         }
     }
 }
@@ -41,6 +43,8 @@ pub(crate) struct Recast {
     new_nodes: Vec<NodeId>,
     /// Earlier nodes with a fault of their own, whose repair must reach the same node.
     fixed: Vec<NodeId>,
+    /// The commands of the earlier run's lab.
+    commands: &'static [Definition],
 }
 
 impl Recast {
@@ -52,6 +56,7 @@ impl Recast {
             earlier_nodes: earlier.nodes.clone(),
             new_nodes: new.nodes.clone(),
             fixed: Vec::new(),
+            commands: earlier.lab.commands,
         };
 
         let gone = earlier.clients.iter().filter(|it| !new.nodes.contains(it));
@@ -124,10 +129,7 @@ impl Recast {
         let nodes = match &mut input {
             Input::Partition(groups) => return Input::Partition(self.groups(groups)),
             Input::Command(node, text) => {
-                let word =
-                    |word: &str| word.parse().map_or(word.into(), |it| self.node(it).to_string());
-                let words: Vec<String> = text.split(' ').map(word).collect();
-                return Input::Command(self.node(*node), words.join(" "));
+                return Input::Command(self.node(*node), self.command(text));
             }
             Input::Wipe(node) | Input::FireTimer(node, _) => {
                 *node = self.node(*node);
@@ -145,6 +147,26 @@ impl Recast {
             *node = self.node(*node);
         }
         input
+    }
+
+    /// Maps the arguments of a command that its syntax declares as nodes.
+    fn command(&self, text: &str) -> String {
+        let keyword = text.split(' ').next().unwrap_or_default();
+        let syntax = self.commands.iter().find(|it| it.keyword() == keyword);
+        let expected: Vec<_> =
+            syntax.iter().flat_map(|it| it.name.split(' ')).map(Placeholder::named).collect();
+
+        let word = |(index, word): (usize, &str)| {
+            // The last placeholder may stand for several words.
+            let placeholder = expected.get(index).or(expected.last()).copied().flatten();
+            match (placeholder, word.parse()) {
+                (Some(Placeholder::Server | Placeholder::Servers), Ok(node)) => {
+                    self.node(node).to_string()
+                }
+                _ => word.to_string(),
+            }
+        };
+        text.split(' ').enumerate().map(word).collect::<Vec<_>>().join(" ")
     }
 
     /// Maps a partition. An added node joins the group with the most nodes of its kind, because a node in no group

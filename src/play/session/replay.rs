@@ -35,7 +35,7 @@ impl PastActions {
     pub(crate) fn of(session: &Session) -> PastActions {
         let mut source = session.copy();
         let inputs: Vec<Recorded> = source.inputs().cloned().collect();
-        let has_leader = session.lab().selectors.iter().any(|it| it.name == LEADER);
+        let has_leader = session.lab().selector(LEADER).is_some();
 
         let past = |Recorded { step, time, input, .. }| {
             let leader = has_leader.then(|| source.history().run_at(step, time).find(LEADER));

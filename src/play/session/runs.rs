@@ -54,9 +54,6 @@ impl Session {
         for saved in &mut self.runs {
             saved.history.retranslate();
         }
-        let (position, clock) = self.current_position();
-        self.run = self.history().run_at(position, clock);
-        self.run.wait_until(clock);
     }
 
     /// Adds a run that follows `script`, which must be for the same lab, and switches to the start of the new run.

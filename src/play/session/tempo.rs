@@ -15,7 +15,7 @@ impl Session {
     /// Returns the simulated time per real second at which a viewer can follow the messages. The message rate is
     /// measured by running a snapshot of the current state forward. Returns `None` if no message is delivered.
     pub fn tempo(&self) -> Option<Span> {
-        if let Some(tempo) = self.run.tempo() {
+        if let Some(tempo) = self.lab().tempo {
             return Some(tempo);
         }
 

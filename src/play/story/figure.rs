@@ -1,18 +1,21 @@
 //! The one number by which a story's presses are compared.
 
 use faultline_kit::Run;
-use faultline_kit::headline::{Facts, Sentence};
+use faultline_kit::condition::{Expression, Facts};
+use faultline_kit::headline::Sentence;
 use faultline_sim::language::translate_plural;
-use faultline_sim::{Claim, Fact, Scene, tr};
+use faultline_sim::{Claim, Fact, tr};
 
-/// The definition of a story's figure. All fields but the title are expressions, as in `headlines.txt`.
+/// The definition of a story's figure.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Measure {
+pub struct FigureDefinition {
     /// The figure's name in English. It is empty in a story without a figure.
     pub title: &'static str,
-    pub(super) value: &'static str,
-    pub(super) total: Option<&'static str>,
-    pub(super) unit: Option<&'static str>,
+    pub(super) value: Option<Expression>,
+    pub(super) total: Option<Expression>,
+    pub(super) unit: Option<Expression>,
+    /// The singular and the plural of the unit, if it is written as `leader | leaders` instead of an expression.
+    pub noun: Option<[&'static str; 2]>,
 }
 
 /// A measured figure.
@@ -25,20 +28,18 @@ pub struct Figure {
     noun: Option<[&'static str; 2]>,
 }
 
-impl Measure {
-    /// Returns the singular and the plural of the unit, if it is written as `leader | leaders` instead of an expression.
-    pub fn noun(&self) -> Option<[&'static str; 2]> {
-        Some(self.unit?.split_once(" | ")?.into())
-    }
-
-    /// Measures a run in its complete scene. Fails if there is nothing to measure, such as a share of no requests.
-    pub fn read(&self, run: &dyn Run, scene: &Scene) -> Result<Figure, String> {
-        let evaluate = |text| Facts::new(run, scene).evaluate(text, Vec::new());
-        Ok(Figure {
-            value: evaluate(self.value)?,
-            total: self.total.map(evaluate).transpose()?,
-            unit: self.unit.filter(|_| self.noun().is_none()).map(evaluate).transpose()?,
-            noun: self.noun(),
+impl FigureDefinition {
+    /// Measures a run. Returns `None` if there is nothing to measure, such as a share of no requests.
+    pub fn read(&self, run: &dyn Run) -> Option<Figure> {
+        let facts = Facts::of(run);
+        let evaluate = |it: &Option<Expression>| {
+            it.as_ref().map(|it| it.evaluate(&facts, &[])).transpose().ok()
+        };
+        Some(Figure {
+            value: evaluate(&self.value)??,
+            total: evaluate(&self.total)?,
+            unit: evaluate(&self.unit)?,
+            noun: self.noun,
         })
     }
 }

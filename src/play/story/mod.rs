@@ -10,6 +10,7 @@ mod figure;
 mod progress;
 mod written;
 
+use faultline_kit::condition::Expression;
 use faultline_kit::{Lab, Setup};
 use faultline_rulebook::keyed::{self, Line};
 use faultline_sim::language::translate;
@@ -20,7 +21,7 @@ use crate::analysis::compare::Question;
 use crate::script::{Action, Line as ScriptLine, Trigger, change_setup};
 use crate::{Script, Session};
 
-pub use figure::{Figure, Measure};
+pub use figure::{Figure, FigureDefinition};
 pub use progress::{NextMove, Stop, StoryAddress, StoryProgress};
 pub use written::Caption;
 
@@ -39,8 +40,8 @@ pub struct Story {
     pub problem: &'static str,
     /// The second sentence, which says how the mechanism solves the problem.
     pub mechanism: &'static str,
-    /// The measure by which parts are compared.
-    pub measure: Measure,
+    /// The number by which parts are compared.
+    pub figure: FigureDefinition,
     /// The story's runs.
     pub scripts: Vec<Script>,
     /// One part for each press.
@@ -87,7 +88,7 @@ impl Story {
                 }
                 (Line::Field(field), None) => {
                     let key = if field.qualifier.is_empty() { field.key } else { "" };
-                    story.read_line(key, field.value).map_err(|why| field.error(why))?;
+                    story.read_line(key, field.value, lab).map_err(|why| field.error(why))?;
                 }
             }
         }
@@ -96,7 +97,8 @@ impl Story {
         Ok(story)
     }
 
-    fn read_line(&mut self, key: &str, value: &'static str) -> Result<(), String> {
+    fn read_line(&mut self, key: &str, value: &'static str, lab: &Lab) -> Result<(), String> {
+        let expression = || Expression::parse(value, lab.readings).map(Some);
         match key {
             "press" => return Err("add a line such as `lab raft seed=42` above the first press".into()),
             "setup" => self.settings = value,
@@ -104,24 +106,25 @@ impl Story {
             "without" => self.without.extend(written::words(value)),
             "problem" => self.problem = value,
             "mechanism" => self.mechanism = value,
-            "figure" => self.measure.title = value,
-            "value" => self.measure.value = value,
-            "of" => self.measure.total = Some(value),
-            "unit" => self.measure.unit = Some(value),
+            "figure" => self.figure.title = value,
+            "value" => self.figure.value = expression()?,
+            "of" => self.figure.total = expression()?,
+            "unit" if let Some(forms) = value.split_once(" | ") => self.figure.noun = Some(forms.into()),
+"unit" => self.figure.unit = expression()?,
             _ => return Err("expected `setup:`, `explore:`, `without:`, `problem:`, `mechanism:`, `figure:`, `value:`, `of:`, `unit:`, `[question]` or a line such as `lab raft seed=42`".into()),
         }
         Ok(())
     }
 
-    /// Returns the story of a session's lab. A malformed file has no parts; every lab's tests rule that out.
-    pub fn of(session: &Session) -> Story {
-        Story::parse(session.run().story(), session.lab()).unwrap_or_default()
+    /// Returns the story of a lab. A malformed file has no parts; every lab's tests rule that out.
+    pub fn of(lab: &'static Lab) -> Story {
+        Story::parse(lab.story, lab).unwrap_or_default()
     }
 
     /// Returns the working system with which a lab's story begins.
     pub fn opening(lab: &'static Lab, seed: u64) -> Result<Session, String> {
         let mut setup = Setup::new(lab, seed);
-        let story = Story::parse_head(setup.start()?.story(), lab)?;
+        let story = Story::parse_head(lab.story, lab)?;
         change_setup(&mut setup, story.settings)?;
         let mut session = Session::new(setup)?;
         session.run_until_healthy();
@@ -142,7 +145,7 @@ impl Story {
         mut visit: impl FnMut(&StoryProgress, &mut Session),
     ) -> Result<(), String> {
         let mut session = Story::opening(lab, 1)?;
-        let mut progress = StoryProgress::begin(Story::of(&session), &session)
+        let mut progress = StoryProgress::begin(Story::of(lab), &session)
             .ok_or_else(|| format!("the lab `{}` has no story", lab.id))?;
 
         while progress.go_to_next(&mut session)? {

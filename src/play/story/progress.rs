@@ -120,7 +120,7 @@ impl StoryProgress {
     pub fn resume(address: StoryAddress, shown: &Session) -> Option<StoryProgress> {
         let seed = if let StoryAddress::Stop(1..) = address { 1 } else { shown.setup().seed };
         let mut session = Story::opening(shown.lab(), seed).ok()?;
-        let story = Story::of(&session);
+        let story = Story::of(session.lab());
         if let StoryAddress::Presses(_, time) = address {
             session.seek_time(time);
         }

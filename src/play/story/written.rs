@@ -238,7 +238,7 @@ impl Part {
 
         if let (Some(last), Some(_)) = (stops.last_mut(), self.result) {
             let run = session.run_at_time(last.time);
-            last.figure = story.measure.read(run.as_ref(), &run.scene()).ok();
+            last.figure = story.figure.read(run.as_ref());
         }
         Ok(stops)
     }

@@ -329,8 +329,10 @@ impl Ledger {
     }
 
     /// Records that the initial settings cannot work, for the reason given in `description`.
-    pub(super) fn record_config_warning(&mut self, description: String) {
-        let id = self.introduce_fault(description, RUN_START);
+    pub(super) fn record_config_warning(&mut self, warning: Phrase) {
+        let id =
+            self.introduce_fault(crate::language::in_english(|| warning.to_string()), RUN_START);
+        self.record_mut(self.faults.len() - 1).flaw = Some(warning);
         self.mark_intermittent(id);
         self.setup_fault_id = Some(id);
     }

@@ -16,7 +16,7 @@ pub struct FaultRecord {
     /// The input that injected the fault, in script syntax. For a fault in the initial settings, this is a description
     /// of the problem, or [`SETUP`](super::SETUP).
     pub what: String,
-    /// The translatable form of `what`, if the fault is a flaw of the design.
+    /// The translatable form of `what`, if the fault is a flaw of the design or of the settings.
     #[serde(skip)]
     pub flaw: Option<Phrase>,
     /// Whether the fault is still present. A restart, a healed link or the end of a one-off effect clears this.
@@ -51,6 +51,11 @@ impl FaultRecord {
     /// Returns the first history entry, which records the injection.
     pub fn introduced(&self) -> &HistoryEntry {
         &self.history[0]
+    }
+
+    /// Returns [`what`](FaultRecord::what), or the translated description of a flaw.
+    pub fn name(&self) -> String {
+        self.flaw.as_ref().map_or_else(|| self.what.clone(), Phrase::to_string)
     }
 
     /// Returns the current stage.

@@ -17,6 +17,7 @@ mod tests;
 pub use faultline_language::*;
 #[doc(hidden)]
 pub use faultline_macros::translated;
+pub use phrase::deferred::Argument;
 pub use phrase::{Phrase, deferred};
 
 /// Translates a literal. Without placeholders the result is a `&'static str`, and otherwise a `String`.

@@ -137,7 +137,9 @@ pub mod deferred {
         arguments.iter().map(|it| it.to_phrase()).collect()
     }
 
+    /// A type whose values can be the arguments of a phrase.
     pub trait Argument {
+        /// Returns the value as a phrase.
         fn to_phrase(&self) -> Phrase;
     }
 

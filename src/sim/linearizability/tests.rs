@@ -35,7 +35,7 @@ fn replay_history(events: &[Event]) -> (Store<char>, Result<(), String>) {
         };
 
         if outcome.is_err() {
-            return (store, outcome);
+            return (store, outcome.map_err(|why| why.to_string()));
         }
     }
     (store, Ok(()))

@@ -92,10 +92,11 @@ fn failure_status_is_tracked_separately_for_each_item() {
 #[test]
 fn data_loss_causes_a_brief_service_failure_and_remains_reported() {
     let mut log = RequestLog::new(Audience::Clients("clients", 1));
-    log.set_damage(3, || "3 writes are lost".into());
+    let lost = Phrase::verbatim("3 writes are lost");
+    log.set_damage(3, || lost.clone());
     assert!(log.service().failed);
     assert!(!advance_to(&mut log, 1_000).service().failed);
-    assert_eq!((log.damage(), outcome_count(&log, Outcome::Wrong)), (Some("3 writes are lost"), 3));
+    assert_eq!((log.damage(), outcome_count(&log, Outcome::Wrong)), (Some(&lost), 3));
 }
 
 #[test]

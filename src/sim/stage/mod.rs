@@ -28,6 +28,8 @@ pub struct Stage {
 pub struct SuggestedAction {
     /// The button's text: "Let the service hang".
     pub label: String,
+    /// A shorter text for a narrow button, if the label says more than the action needs.
+    pub short_label: Option<String>,
     /// The inputs to apply, in order.
     pub inputs: Vec<Input>,
 }
@@ -50,6 +52,6 @@ pub enum Priority {
 impl SuggestedAction {
     /// Creates an action from its button text and its inputs.
     pub fn new(label: impl Into<String>, inputs: Vec<Input>) -> SuggestedAction {
-        SuggestedAction { label: label.into(), inputs }
+        SuggestedAction { label: label.into(), short_label: None, inputs }
     }
 }

@@ -116,7 +116,7 @@ impl<P: Protocol> World<P> {
 
     /// Records `warning`, which explains why the initial settings cannot work. If there is a warning, the settings are
     /// shown as a fault that is present from the start.
-    pub fn with_config_warning(mut self, warning: Option<String>) -> World<P> {
+    pub fn with_config_warning(mut self, warning: Option<crate::Phrase>) -> World<P> {
         if let Some(what) = warning {
             self.core.ledger.record_config_warning(what);
         }

@@ -92,7 +92,7 @@ impl PlayedCase {
                 )]
             }
             "picture" => wrap(self.drawn().texts()),
-            "error" => scene.error.into_iter().collect(),
+            "error" => scene.error.iter().map(ToString::to_string).collect(),
             "shapes" => count_shapes(self.drawn().marks()),
             "moments" => self.walk().iter().map(|it| it.headline.claim().into()).collect(),
             "narration" => return self.narration.iter().map(narration_line).collect(),

@@ -112,7 +112,8 @@ fn has_name(topic: &Topic, name: &str) -> bool {
 fn can_be_told(word: &str, played: &PlayedCase) -> bool {
     let lines = sentences::parse(played.lab.rules);
     let mut lines = lines.iter().filter(|it| it.forms.is_some());
-    let files = [GENERAL_HEADLINES, played.outcome.run.headlines()].map(HeadlineFile::cached);
+    let files = [GENERAL_HEADLINES, played.lab.headlines]
+        .map(|text| HeadlineFile::cached(text, played.lab.readings));
 
     GENERAL_NAMES.contains(&word)
         || lines.any(|it| it.rule == word || it.reasons.split_whitespace().any(|it| it == word))

@@ -6,7 +6,7 @@ mod runs;
 use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_kit::headline::HeadlineFile;
-use faultline_kit::{Lab, Run, Setup, run_until};
+use faultline_kit::{Lab, Run, run_until};
 use faultline_play::analysis::search::{self, TimedInput, healing};
 use faultline_play::explain::headline::{CheckedHeadline, false_claims};
 use faultline_play::{Limits, Script, watch_script};
@@ -206,8 +206,8 @@ fn form_problem(headline: &CheckedHeadline) -> Option<String> {
 }
 
 fn headline_file(lab: &'static Lab) -> HeadlineFile {
-    let run = Setup::new(lab, 1).start().expect("the defaults are valid");
-    HeadlineFile::parse(run.headlines()).unwrap_or_else(|why| panic!("headlines.txt, {why}"))
+    HeadlineFile::parse(lab.headlines, lab.readings)
+        .unwrap_or_else(|why| panic!("headlines.txt, {why}"))
 }
 
 /// Checks every candidate in the lab's scenarios, witnesses, lessons, challenges and `headline_cases.txt`, and that

@@ -14,7 +14,6 @@ use yew::prelude::{
 
 use faultline_controller::{DockButton, Shared};
 use faultline_play::RunId;
-use faultline_play::explain::names::labels::input_label;
 use faultline_play::share::embed::options::Action;
 use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
@@ -287,20 +286,12 @@ impl DockProps {
 
     fn action_button(&self, button: &DockButton, is_main: bool) -> Html {
         let act = &button.action;
-        // A narrow dock hides what the label adds to the plain action, as in "Kill n4, the leader".
-        let plain = act.inputs.first().map(|it| input_label(self.settings.lab, it));
-        let added = plain.and_then(|plain| act.label.strip_prefix(&plain));
-        let qualifier = added
-            .filter(|it| act.inputs.len() == 1 && it.starts_with([',', '，']))
-            .unwrap_or_default();
-
-        let label = &act.label[..act.label.len() - qualifier.len()];
         html! {
             <button type="button" class={classes!("button", "offered", is_main.then_some("break"), action_class(act))}
                 disabled={!button.is_offered} onclick={self.on_action(act, is_main)}
                 title={act.label.clone()} aria-label={act.label.clone()}>
                 { action_icon(act).html() }
-                <span>{ label.to_string() }<span class="qualifier">{ qualifier.to_string() }</span></span>
+                <span data-short={act.short_label.clone()}><span>{ act.label.clone() }</span></span>
             </button>
         }
     }

@@ -69,7 +69,7 @@ impl StoryBar<'_> {
 
         let detail = match number {
             // A story without an opening relies on the name of its measure.
-            _ if story.problem.is_empty() => Some(translate(story.measure.title).into()),
+            _ if story.problem.is_empty() => Some(translate(story.figure.title).into()),
             0 => Some(trn!(total, "{total} part", "{total} parts")),
             _ => None::<String>,
         };

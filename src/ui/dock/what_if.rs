@@ -30,7 +30,8 @@ pub struct WhatIf {
 impl WhatIf {
     pub fn new(session: &Session, current: Option<&Question>) -> WhatIf {
         let mut questions: Vec<(String, Question)> = Vec::new();
-        for question in Question::all(session).into_iter().filter(|it| it.applies_to(session)) {
+        for question in Question::all(session.lab()).into_iter().filter(|it| it.applies_to(session))
+        {
             let title = question.title(session);
             if questions.iter().all(|(other, _)| *other != title) {
                 questions.push((title, question));

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Component, Context, Event, Html, Properties, SubmitEvent, html};
 
-use faultline_kit::{Definition, Lab, Promise, Setup};
+use faultline_kit::{Lab, Promise, Setup};
 use faultline_play::analysis::search::{
     DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target, applicable_promises,
 };
@@ -165,26 +165,21 @@ impl SearchForm {
 impl SearchObjective {
     /// Returns the index of this option's group in [`GROUP_HEADINGS`], and the option's label.
     fn group_and_label(self, lab: &Lab) -> (usize, String) {
-        let meaning = |definitions: &[Definition], name: &str| {
-            let definition = definitions.iter().find(|definition| definition.name == name);
-            definition
-                .map_or(name, |definition| translate(definition.means))
-                .trim_end_matches(['.', '。'])
-                .replace('`', "")
-        };
-
+        let meaning = |english| translate(english).trim_end_matches(['.', '。']).replace('`', "");
         match self {
             SearchObjective::Promise(promise) => (0, translate(promise.challenge).into()),
             SearchObjective::Target(Target::Users) => (1, tr!("Leave users unserved").into()),
             SearchObjective::Target(Target::Invariants) => (1, tr!("Violate any invariant").into()),
-            SearchObjective::Target(Target::Goal(name)) => {
-                (2, tr!("Break the goal “{goal}”", goal = meaning(lab.goals, name)))
+            SearchObjective::Target(Target::Goal(goal)) => {
+                (2, tr!("Break the goal “{goal}”", goal = meaning(goal.means)))
             }
-            SearchObjective::Target(Target::Not(name)) => {
-                (3, tr!("Cause the state “{state}”", state = meaning(lab.goals, name)))
+            SearchObjective::Target(Target::Not(goal)) => {
+                (3, tr!("Cause the state “{state}”", state = meaning(goal.means)))
             }
             SearchObjective::Target(Target::Invariant(name)) => {
-                (4, tr!("Break the rule “{rule}”", rule = meaning(lab.invariants, name)))
+                let means =
+                    lab.invariants.iter().find(|it| it.name == name).map_or(name, |it| it.means);
+                (4, tr!("Break the rule “{rule}”", rule = meaning(means)))
             }
         }
     }

@@ -1,12 +1,11 @@
 //! Plots a batch's results.
 
 use faultline_kit::words::capitalized;
-use faultline_play::analysis::batch::{
-    Axes, Batch, Chart, Curve, Curves, Measure, Moment, SIDE, Shape, Tick,
-};
+use faultline_play::analysis::batch::{Axes, Batch, Chart, Curve, Curves, SIDE, Shape, Tick};
+use faultline_play::analysis::measure::{Measure, Milestone, Window};
 use faultline_play::explain::names::labels;
 use faultline_sim::language::translate;
-use faultline_sim::{Metric, tr};
+use faultline_sim::tr;
 use yew::prelude::{Html, html};
 
 /// Plots the medians against the swept parameter or another measure, with one line per setup. The table below has the
@@ -110,29 +109,26 @@ fn distribution_shape(index: usize, shape: &Shape) -> Html {
 
 /// Returns the display name of a measure. A metric is shown by its label, as in the Charts panel.
 pub(super) fn measure_label(batch: &Batch, measure: &Measure) -> String {
-    match (measure, batch.setups().first()) {
-        (&Measure::Figure(name, unit), Some(setup)) => {
-            translate(labels::metrics(setup.lab(), &[Metric { name, unit, value: 0 }])[0].name)
-                .to_string()
+    match &measure.window {
+        Window::Run | Window::SinceBaseline => {
+            translate(measure.label(batch.setups()[0].lab())).into()
         }
-        (Measure::Figure(name, _), None) => translate(name).into(),
-        (Measure::Violations, _) => tr!("violations").into(),
-        (Measure::Between(from, to), _) => {
+        Window::Between(from, to) => {
             // Translators: the time between two moments of a run, as in "failure to recovered".
             tr!("{earlier} to {later}", earlier = moment_label(from), later = moment_label(to))
         }
     }
 }
 
-fn moment_label(moment: &Moment) -> String {
+fn moment_label(moment: &Milestone) -> String {
     match moment {
-        Moment::Start => tr!("moment of a run" => "start").into(),
-        Moment::LastAct => tr!("moment of a run" => "last act").into(),
-        Moment::Stage(stage, 1) => translate(stage.word()).into(),
-        Moment::Stage(stage, fault) => {
+        Milestone::Start => tr!("moment of a run" => "start").into(),
+        Milestone::LastAct => tr!("moment of a run" => "last act").into(),
+        Milestone::Stage(stage, 1) => translate(stage.word()).into(),
+        Milestone::Stage(stage, fault) => {
             tr!("{stage} of fault {fault}", stage = translate(stage.word()))
         }
-        Moment::Holds(condition) => labels::keyword_label(&condition.to_string()),
+        Milestone::Holds(condition) => labels::keyword_label(&condition.to_string()),
     }
 }
 

@@ -2,7 +2,8 @@
 
 use faultline_kit::{Lab, Setup, Study};
 use faultline_play::Limits;
-use faultline_play::analysis::batch::{Batch, Measure, Sweep, figures};
+use faultline_play::analysis::batch::{Batch, Sweep};
+use faultline_play::analysis::measure::Measure;
 use faultline_play::script::{self, values};
 use faultline_sim::tr;
 use yew::prelude::Event;
@@ -66,11 +67,10 @@ impl FormValues {
             ));
         }
 
-        let figures = figures(&script.setup)?;
-        let mut measures = Measure::offered(&script, &figures);
+        let mut measures = Measure::offered(&script)?;
         for name in study.iter().flat_map(|study| study.against.into_iter().chain([study.measure]))
         {
-            let measure = Measure::read(name, lab, &figures)?;
+            let measure = Measure::read(name, lab)?;
             if !measures.contains(&measure) {
                 measures.push(measure);
             }

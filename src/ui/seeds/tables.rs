@@ -1,8 +1,7 @@
 //! Tabulates a batch's results.
 
-use faultline_play::analysis::batch::{
-    Axes, Batch, Curve, Curves, Distribution, Measure, setup_difference,
-};
+use faultline_play::analysis::batch::{Axes, Batch, Curve, Curves, Distribution, setup_difference};
+use faultline_play::analysis::measure::Measure;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 use yew::prelude::{Html, html};

@@ -64,8 +64,7 @@ fn render_scenario_item(lab: &'static Lab, scenario: &'static Scenario) -> Html 
 
 /// Renders the lab's vocabulary for scripts and lessons: conditions, selectors, commands, faults and settings.
 fn render_vocabulary(lab: &'static Lab) -> Html {
-    let nodes: Vec<&Definition> = lab.all_selectors().collect();
-    let list = |title: &'static str, definitions: Vec<&'static Definition>| {
+    let list = |title: &'static str, definitions: Vec<Definition>| {
         html! {
             if !definitions.is_empty() {
                 <h3>{ title }</h3>
@@ -79,10 +78,10 @@ fn render_vocabulary(lab: &'static Lab) -> Html {
     html! {
         <details>
             <summary>{ "Keywords for lessons about this lab" }</summary>
-            { list("Conditions", lab.goals.iter().collect()) }
-            { list("Nodes", nodes) }
-            { list("Commands", lab.commands.iter().collect()) }
-            { list("Faults", lab.faults.iter().collect()) }
+            { list("Conditions", lab.goals().map(Into::into).collect()) }
+            { list("Nodes", lab.all_selectors().map(Into::into).collect()) }
+            { list("Commands", lab.commands.to_vec()) }
+            { list("Faults", lab.faults.to_vec()) }
             <h3>{ "Settings" }</h3>
             <dl class="glossary">{ for lab.params.iter().map(|param| html! {
                 <div><dt><code>{ param.name }</code></dt><dd>{ param.label }{ ". " }{ param.meaning }</dd></div>

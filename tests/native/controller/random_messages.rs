@@ -176,7 +176,7 @@ impl Monkey {
 
     /// Returns one of the lab's questions, half of the time.
     fn question(&mut self) -> Option<Question> {
-        let questions = Question::all(self.player.controller.own_session()?);
+        let questions = Question::all(self.player.controller.own_session()?.lab());
         questions.get(self.rng.below(2 * questions.len() as u64) as usize).cloned()
     }
 

@@ -20,7 +20,7 @@ fn explore(lab: &str) -> Player {
 }
 
 fn ask(player: &mut Player, id: &str) {
-    let questions = Question::all(player.controller.own_session().unwrap());
+    let questions = Question::all(player.controller.own_session().unwrap().lab());
     player.send(ComparisonMsg::Ask(questions.into_iter().find(|it| it.id == id).unwrap()));
 }
 
@@ -62,7 +62,7 @@ fn leaders(player: &Player) -> [NodeId; 2] {
 #[test]
 fn every_lab_has_a_question_and_those_about_two_labs_show_their_difference() {
     for lab in ALL {
-        let story = Story::of(&Story::opening(lab, 1).unwrap());
+        let story = Story::of(lab);
         let least = if CORE_LABS.contains(&lab.id) { 2 } else { 1 };
         assert!((least..=4).contains(&story.questions.len()), "{}", lab.id);
 
@@ -118,7 +118,7 @@ fn a_question_replays_the_run_exactly_and_leaves_it_as_it_was() {
         };
         let before = state(&player);
         let own = player.session().script();
-        for question in Question::all(player.session()) {
+        for question in Question::all(player.session().lab()) {
             let case = format!("{}\n{own}", question.id);
             ask(&mut player, question.id);
             if *player.session().setup() == own.setup {

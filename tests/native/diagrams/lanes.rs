@@ -106,7 +106,7 @@ fn the_words_of_a_fault_do_not_cover_the_restart_that_ends_it() {
 #[test]
 fn the_first_story_introduces_one_lane_at_a_time() {
     let mut session = Story::opening(labs::find("progression").unwrap(), 1).unwrap();
-    let mut progress = StoryProgress::begin(Story::of(&session), &session).unwrap();
+    let mut progress = StoryProgress::begin(Story::of(session.lab()), &session).unwrap();
     let mut hidden = Vec::new();
     while progress.go_to_next(&mut session).unwrap() {
         hidden.push(progress.hidden_lanes().len());

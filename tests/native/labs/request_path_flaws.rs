@@ -236,7 +236,7 @@ fn ls_5_server_oscillates_between_serving_and_shedding_all_requests() {
 fn ls_7_one_request_is_counted_twice() {
     let played = play_witness("shed", "LS-7");
     let counted = played.outcome.violations.iter().find(|it| it.invariant == "counted-once");
-    assert_eq!(counted.unwrap().why, "2 requests were counted, and 1 arrived");
+    assert_eq!(counted.unwrap().why.to_string(), "2 requests were counted, and 1 arrived");
 }
 
 #[test]

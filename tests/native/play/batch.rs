@@ -2,7 +2,8 @@
 
 use faultline::labs;
 use faultline_kit::Setup;
-use faultline_play::analysis::batch::{Batch, Curves, Measure, Sweep, figures, setup_difference};
+use faultline_play::analysis::batch::{Batch, Curves, Sweep, setup_difference};
+use faultline_play::analysis::measure::Measure;
 use faultline_play::{Limits, Script, Session, run_script, script};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Input, Span, Time};
@@ -13,9 +14,8 @@ const LEADER_CRASH_SCRIPT: &str =
 
 fn new_batch(text: &str, measures: &[&str], others: &[&str], seeds: u64) -> Batch {
     let script: Script = text.parse().expect("the script is valid");
-    let figures = figures(&script.setup).expect("the setup is valid");
     let lab = script.setup.lab();
-    let read = |text: &&str| Measure::read(text, lab, &figures).expect("there is such a measure");
+    let read = |text: &&str| Measure::read(text, lab).expect("there is such a measure");
     let measures = measures.iter().map(read).collect();
 
     let other = |change: &&str| {
@@ -134,12 +134,11 @@ fn the_default_measure_is_the_first_with_a_nonzero_value() {
 fn offered_measures_parse_and_unknown_measure_errors_list_the_alternatives() {
     for lab in labs::ALL {
         let script: Script = format!("lab {}\n", lab.id).parse().expect("the defaults are valid");
-        let figures = figures(&script.setup).expect("the defaults are valid");
-        for measure in Measure::offered(&script, &figures) {
-            assert_eq!(Measure::read(&measure.to_string(), lab, &figures), Ok(measure));
+        for measure in Measure::offered(&script).unwrap() {
+            assert_eq!(Measure::read(&measure.to_string(), lab), Ok(measure));
         }
 
-        let wrong = |text: &str| Measure::read(text, lab, &figures).expect_err(text);
+        let wrong = |text: &str| Measure::read(text, lab).expect_err(text);
         assert!(wrong("speed").contains("`violations`"), "{}", wrong("speed"));
         assert!(wrong("start to nowhere").contains("`last act`"), "{}", wrong("start to nowhere"));
         assert!(wrong("failure of fault 0 to start").contains("from 1"));
@@ -196,8 +195,7 @@ const CONTENTION_SCRIPT: &str =
 fn client_contention_reproduces_the_aws_jitter_article() {
     let script: Script = CONTENTION_SCRIPT.parse().expect("the script is valid");
     let lab = script.setup.lab();
-    let figures = figures(&script.setup).expect("the setup is valid");
-    let read = |text: &str| Measure::read(text, lab, &figures).expect("there is such a measure");
+    let read = |text: &str| Measure::read(text, lab).expect("there is such a measure");
     let other = |change: &str| {
         let mut setup = script.setup.clone();
         script::change_setup(&mut setup, change).expect("the lab has these parameters");
@@ -248,8 +246,7 @@ const DETECTORS_SCRIPT: &str =
 fn plot_has_a_line_per_detector_and_a_point_per_setting() {
     let script: Script = DETECTORS_SCRIPT.parse().expect("the script is valid");
     let lab = script.setup.lab();
-    let figures = figures(&script.setup).expect("the setup is valid");
-    let read = |text: &str| Measure::read(text, lab, &figures).expect("there is such a measure");
+    let read = |text: &str| Measure::read(text, lab).expect("there is such a measure");
     let mut timeout = script.setup.clone();
     script::change_setup(&mut timeout, "detector=timeout").expect("the lab has this parameter");
 

@@ -409,11 +409,10 @@ fn as_printed_and_corrected_variants_can_be_compared_in_every_lab() {
         let breaks = variant.witnesses[0].breaks;
 
         let verdicts = comparison.verdicts();
-        let told =
-            verdicts.iter().find(|figure| match lab.goals.iter().find(|g| g.name == breaks) {
-                Some(goal) => figure.name == goal.means.trim_end_matches('.'),
-                None => figure.name == "Invariants",
-            });
+        let told = verdicts.iter().find(|figure| match lab.goals().find(|g| g.name == breaks) {
+            Some(goal) => figure.name == goal.means.trim_end_matches('.'),
+            None => figure.name == "Invariants",
+        });
 
         let told = told.unwrap_or_else(|| panic!("{}: nothing is said of {breaks}", lab.id));
         let run = comparison.sides()[1].session();

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use faultline::labs::ALL;
 use faultline_kit::{Lab, Run, Setup};
-use faultline_play::script::{Predicate, comparison, read_condition, started_run};
+use faultline_play::script::{Predicate, read_condition, started_run};
 use faultline_play::{Limits, ProblemKind, Script, watch_script};
 use faultline_sim::{FieldType, Value};
 
@@ -37,14 +37,10 @@ fn misspelling_any_name_is_an_error() {
         let run = &*started_run(&Setup::new(lab, 1)).unwrap();
         let mut valid = field_conditions(run);
         let dashed = |name: &str| name.replace("not ", "not-");
-        valid.extend(comparison::metrics(run).iter().map(|it| format!("{} >= 0", dashed(it.name))));
-        valid.extend(
-            lab.goals
-                .iter()
-                .chain(lab.invariants)
-                .chain(lab.all_selectors())
-                .map(|it| it.name.into()),
-        );
+        valid.extend(run.metrics().iter().map(|it| format!("{} >= 0", dashed(it.name))));
+        valid.extend(["faults >= 0", "requests late >= 0", "downtime >= 0"].map(String::from));
+        valid.extend(lab.goals().chain(lab.all_selectors()).map(|it| it.name.into()));
+        valid.extend(lab.invariants.iter().map(|it| it.name.into()));
 
         valid.extend(run.kinds().iter().map(|kind| format!("sent {kind} * *")));
         for text in valid {

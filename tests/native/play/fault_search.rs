@@ -138,7 +138,7 @@ fn targets_are_parsed_leniently_and_a_typo_gets_a_suggestion() {
     let raft = find("raft").expect("there is such a lab");
     let read = |text| Target::read(text, raft);
     assert_eq!(read("One leader a term"), Ok(Target::Invariant("one-leader-a-term")));
-    assert_eq!(read(" not two_believe "), Ok(Target::Not("two-believe")));
+    assert_eq!(read(" not two_believe "), Ok(Target::Not(raft.goal("two-believe").unwrap())));
     assert_eq!(read("Users"), Ok(Target::Users));
     assert!(read("two-belive").unwrap_err().contains("did you mean `two-believe`?"));
 }

@@ -83,7 +83,7 @@ const GENERAL_CASES: &[(&str, &str)] = &[
 
 #[test]
 fn every_general_headline_appears_in_a_run() {
-    let file = HeadlineFile::parse(GENERAL_HEADLINES).expect("the file is valid");
+    let file = HeadlineFile::parse(GENERAL_HEADLINES, &[]).expect("the file is valid");
     let ids: Vec<&str> = file.entries.iter().map(|entry| entry.id).collect();
     assert_eq!(ids, GENERAL_CASES.iter().map(|(id, _)| *id).collect::<Vec<_>>());
     let endings = GENERAL_CASES.iter().map(|(id, lines)| (id, Ending::of(lines).ids()));
@@ -94,8 +94,11 @@ fn every_general_headline_appears_in_a_run() {
 #[test]
 fn every_lab_has_only_checked_headlines() {
     for lab in ALL {
-        let run = Setup::new(lab, 1).start().expect("the defaults are valid");
-        assert!(!HeadlineFile::cached(run.headlines()).entries.is_empty(), "{}", lab.id);
+        assert!(
+            !HeadlineFile::cached(lab.headlines, lab.readings).entries.is_empty(),
+            "{}",
+            lab.id
+        );
     }
 }
 

@@ -20,6 +20,7 @@ pub mod moments;
 mod outcomes;
 mod pacing;
 mod parallel;
+mod readings;
 mod scripts;
 mod stories;
 mod tracing;

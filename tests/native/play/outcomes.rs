@@ -73,8 +73,9 @@ fn check_outcome(script: &Script) -> Option<Result<(), String>> {
     assert_eq!(false_claims(session.lab(), run, &scene), [], "{script}");
 
     let id = outcome.headline.id;
-    let is_explained = HeadlineFile::cached(run.headlines()).entry(id).is_some()
-        && outcome.headline.claim().split(". ").all(|it| it.split(' ').count() <= WORDS_MAX);
+    let is_explained =
+        HeadlineFile::cached(session.lab().headlines, session.lab().readings).entry(id).is_some()
+            && outcome.headline.claim().split(". ").all(|it| it.split(' ').count() <= WORDS_MAX);
     let result = if is_explained { Ok(()) } else { Err(describe_moment(&outcome)) };
     scene.service.failed.then_some(result)
 }

@@ -9,7 +9,8 @@ use faultline_course::lesson::{
 };
 use faultline_grading::Grading;
 use faultline_kit::Setup;
-use faultline_play::analysis::batch::{Batch, Measure, figures};
+use faultline_play::analysis::batch::Batch;
+use faultline_play::analysis::measure::Measure;
 use faultline_play::analysis::search::{DesignJob, Plan, Search, Target};
 use faultline_play::jobs::{self, Job};
 use faultline_play::{Limits, Script};
@@ -95,7 +96,7 @@ fn batch_results_are_identical_on_all_executors() {
     let script =
         parse_script("lab raft nodes=3 seed=7\n0.5s crash leader\n+0.1s expect agreed\n+0.4s stop");
     let other = script.with_variant("two-votes").unwrap().setup;
-    let measures = Measure::offered(&script, &figures(&script.setup).unwrap());
+    let measures = Measure::offered(&script).unwrap();
     let runs = assert_same_on_all_executors(|executor| {
         let mut batch = Batch::new(
             script.clone(),

@@ -121,7 +121,8 @@ fn random_action(lab: &Lab, scene: &Scene, rng: &mut Rng) -> String {
     let count = scene.messages.len() as u64;
     let message = scene.messages.get(rng.below(count) as usize);
     let message = message.map_or("m1".into(), |flight| flight.message.id.to_string());
-    let selector = lab.selectors[rng.below(lab.selectors.len() as u64) as usize].name;
+    let selector =
+        lab.selectors().nth(rng.below(lab.selectors().count() as u64) as usize).unwrap().name;
 
     let timers: Vec<String> = scene
         .nodes

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use faultline::labs::{self, ALL};
 use faultline_course::course::PATHS;
-use faultline_kit::{Lab, Setup};
+use faultline_kit::Lab;
 use faultline_play::Session;
 use faultline_play::story::{Story, StoryProgress};
 use faultline_sim::rng::{Purpose, Rng};
@@ -12,7 +12,7 @@ use faultline_sim::{Span, Time};
 
 fn begin(lab: &'static Lab) -> (StoryProgress, Session) {
     let session = Story::opening(lab, 1).unwrap();
-    (StoryProgress::begin(Story::of(&session), &session).unwrap(), session)
+    (StoryProgress::begin(Story::of(session.lab()), &session).unwrap(), session)
 }
 
 /// Goes to the next stop, and returns the run's time and digest there.
@@ -23,14 +23,14 @@ fn next(progress: &mut StoryProgress, session: &mut Session) -> Option<(Time, St
 #[test]
 fn every_story_has_an_opening_and_checks_its_figures() {
     for lab in ALL {
-        let story = Story::of(&Session::new(Setup::new(lab, 1)).unwrap());
+        let story = Story::of(lab);
         let opening = story.problem.chars().count() + story.mechanism.chars().count();
         assert!(!story.problem.is_empty() && opening <= 150, "{}: {opening}", lab.id);
         assert!(story.parts.len() >= 3, "{}", lab.id);
 
         let figures = story.parts.iter().filter(|it| it.result.is_some()).count();
         assert!(story.parts.iter().all(|it| it.result.is_some() == it.expectation.is_some()));
-        assert_eq!(figures >= 2, !story.measure.title.is_empty(), "{}", lab.id);
+        assert_eq!(figures >= 2, !story.figure.title.is_empty(), "{}", lab.id);
     }
 }
 
@@ -123,7 +123,7 @@ fn figures_do_not_follow_the_story_into_another_experiment() {
 #[test]
 fn a_story_is_not_offered_with_other_settings() {
     let session = Session::play_script(&"lab breaker rate=51".parse().unwrap()).unwrap();
-    assert!(StoryProgress::begin(Story::of(&session), &session).is_none());
+    assert!(StoryProgress::begin(Story::of(session.lab()), &session).is_none());
 }
 
 #[test]

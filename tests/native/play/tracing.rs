@@ -48,7 +48,9 @@ fn troubled_shop(seed: u64) -> Script {
 
 fn all_traces(script: &Script) -> (TraceLog, Time) {
     let mut log = TraceLog::default();
-    let outcome = watch_script(script, Limits::default(), &mut |_, run| log.observe(run)).unwrap();
+    let designer = script.setup.lab().designer.unwrap();
+    let outcome =
+        watch_script(script, Limits::default(), &mut |_, run| log.observe(run, designer)).unwrap();
     assert!(outcome.problems.iter().all(|it| it.kind != ProblemKind::Refused));
     (log, outcome.time)
 }

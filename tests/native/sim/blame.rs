@@ -188,7 +188,11 @@ fn a_split_brain_belongs_to_the_partition_and_not_to_a_crashed_client() {
         "lab raft seed=1 load=0; 1ms fire n1 election; 500ms partition n1 n2 c1 | n3 n4 n5 c2";
     let scene = play(&format!("{split}; +1s expect two-believe; +0ms stop"));
     let error = scene.faults[0].reached(FaultStage::Error).map(|it| it.note.clone());
-    assert_eq!(error, scene.error, "the ledger describes the error that lasts");
+    assert_eq!(
+        error,
+        scene.error.map(|it| it.phrase()),
+        "the ledger describes the error that lasts"
+    );
     play(&format!(
         "{split}; +1s command c1 put x 2; +1s crash c1; +0ms heal all; +1s expect fault 1 failure; \
          +0ms expect not fault 2 error; +0ms stop"

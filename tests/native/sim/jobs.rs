@@ -23,8 +23,8 @@ fn find_fault(outcome: &Outcome, prefix: &str) -> FaultRecord {
     found.unwrap_or_else(|| panic!("no {prefix}: {faults:#?}")).clone()
 }
 
-fn stage_note(fault: &FaultRecord, stage: FaultStage) -> Option<&str> {
-    fault.history.iter().rev().find(|it| it.stage == stage).map(|it| it.note.as_str())
+fn stage_note(fault: &FaultRecord, stage: FaultStage) -> Option<String> {
+    fault.history.iter().rev().find(|it| it.stage == stage).map(|it| it.note.to_string())
 }
 
 fn metric_value(outcome: &Outcome, name: &str) -> u64 {
@@ -39,10 +39,13 @@ fn write_after_lock_expiry_is_reported_as_failure_and_permanent_damage() {
         let outcome = play_scenario("raft", "job-paused-holder", &changes);
         let paused = find_fault(&outcome, "pause w1");
         let late = "the storage holds a late write of an earlier lock holder";
-        assert_eq!(stage_note(&paused, FaultStage::Error), Some(late));
+        assert_eq!(stage_note(&paused, FaultStage::Error).as_deref(), Some(late));
         let failure = format!("{served}, after a wrong result");
-        assert_eq!(stage_note(&paused, FaultStage::Failure), Some(&*failure));
-        assert_eq!(outcome.scene().damage.unwrap(), "writes after the lock had expired: 1");
+        assert_eq!(stage_note(&paused, FaultStage::Failure).as_deref(), Some(&*failure));
+        assert_eq!(
+            outcome.scene().damage.unwrap().to_string(),
+            "writes after the lock had expired: 1"
+        );
     }
 }
 
@@ -59,7 +62,7 @@ fn a_fencing_token_masks_a_paused_lock_holder() {
 
         let guarded = play_scenario(lab, "job-paused-holder", &[("fencing", 1)]);
         assert_eq!(
-            stage_note(&find_fault(&guarded, "pause w1"), FaultStage::Failure),
+            stage_note(&find_fault(&guarded, "pause w1"), FaultStage::Failure).as_deref(),
             None,
             "{lab}"
         );
@@ -75,10 +78,10 @@ fn stale_reader_recovers_after_reading_a_newer_version() {
     let outcome = play_scenario("raft", "job-stale-reader", &[]);
     let crash = find_fault(&outcome, "crash n2");
     let back = "a reader got an older version than before";
-    assert_eq!(stage_note(&crash, FaultStage::Error), Some(back));
+    assert_eq!(stage_note(&crash, FaultStage::Error).as_deref(), Some(back));
     assert_eq!(outcome.scene().service.failing, 0, "it has read a newer one since");
     let guarded = play_scenario("raft", "job-stale-reader", &[("monotonic", 1)]);
-    assert_eq!(stage_note(&find_fault(&guarded, "crash n2"), FaultStage::Failure), None);
+    assert_eq!(stage_note(&find_fault(&guarded, "crash n2"), FaultStage::Failure).as_deref(), None);
 }
 
 /// Under Bully, two primaries accept writes, and one primary's writes are permanently lost. Under Raft, the writer on
@@ -97,7 +100,7 @@ fn partition_loses_accepted_writes_with_bully_but_not_with_raft() {
     let raft = play_scenario("raft", "job-one-primary", &[]);
     let cut = find_fault(&raft, "partition");
     assert_eq!(
-        stage_note(&cut, FaultStage::Failure),
+        stage_note(&cut, FaultStage::Failure).as_deref(),
         Some("users: 1 of 2 served, after a missed deadline")
     );
     assert_eq!(cut.history.last().unwrap().stage, FaultStage::Recovered);
@@ -111,10 +114,14 @@ fn duplicate_execution_causes_permanent_damage_unless_tasks_are_idempotent() {
         let twice = play_scenario(lab, "job-work-twice", &[]);
         let pause = find_fault(&twice, "pause w1");
         let error = Some("tasks done twice or not at all: 1");
-        assert_eq!(stage_note(&pause, FaultStage::Error), error, "{lab}");
-        assert_eq!(twice.scene().damage.as_deref(), error, "{lab}");
+        assert_eq!(stage_note(&pause, FaultStage::Error).as_deref(), error, "{lab}");
+        assert_eq!(twice.scene().damage.map(|it| it.to_string()).as_deref(), error, "{lab}");
         let once = play_scenario(lab, "job-work-twice", &[("idempotent", 1)]);
-        assert_eq!(stage_note(&find_fault(&once, "pause w1"), FaultStage::Failure), None, "{lab}");
+        assert_eq!(
+            stage_note(&find_fault(&once, "pause w1"), FaultStage::Failure).as_deref(),
+            None,
+            "{lab}"
+        );
         assert_eq!(once.run.holds("done-once"), Some(true), "{lab}");
     }
 }

@@ -149,13 +149,13 @@ const ISOLATED_LEADER_SCRIPT: &str =
 fn failure_ends_when_service_resumes_despite_a_remaining_error() {
     let scene = final_scene(ISOLATED_LEADER_SCRIPT);
     assert!(!scene.service.failed && scene.service.failing == 0, "{:?}", scene.service);
-    let error = scene.error.as_deref().expect("two nodes consider themselves leader");
+    let error = scene.error.as_ref().expect("two nodes consider themselves leader").to_string();
     assert!(error.starts_with("split brain"), "{error}");
 
     let partition = scene.faults.last().unwrap();
     assert_eq!(partition.stage(), FaultStage::Recovered, "{:?}", partition.history);
     let recovered = partition.reached(FaultStage::Recovered).unwrap();
-    assert!(recovered.note.contains(error), "{}", recovered.note);
+    assert!(recovered.note.to_string().contains(&error), "{}", recovered.note);
 
     let (_, until) = *scene.failures.last().unwrap();
     assert_eq!(until, recovered.time, "the diagram ends the failure where the strip does");

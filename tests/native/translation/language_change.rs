@@ -56,6 +56,35 @@ fn a_session_equals_one_that_was_played_in_the_new_language() {
 }
 
 #[test]
+fn a_change_of_language_replays_nothing() {
+    let mut session = start("lab raft seed=1\n1s crash leader\n3s stop");
+    let address = |session: &Session| std::ptr::from_ref(session.run()).addr();
+    let before = address(&session);
+    in_chinese(|| session.retranslate());
+    assert_eq!(address(&session), before);
+}
+
+#[test]
+fn a_run_holds_no_translated_text() {
+    let look = |run: &dyn faultline_kit::Run| {
+        let scene = run.scene();
+        let names: Vec<String> = scene.faults.iter().map(|it| it.name()).collect();
+        (serde_json::to_string(&scene).unwrap(), scene.observations, names, run.claims())
+    };
+
+    for lab in ALL {
+        let witnesses = lab.variants.iter().flat_map(|it| it.witnesses).map(|it| it.script);
+        for text in lab.scenarios.iter().map(|it| it.script).chain(witnesses) {
+            let script = text.parse().unwrap();
+            let play =
+                || run_script(&script, Limits { steps: 5_000, ..Limits::default() }).unwrap().run;
+            let english = play();
+            in_chinese(|| assert!(look(&*english) == look(&*play()), "{text}"));
+        }
+    }
+}
+
+#[test]
 fn a_lesson_keeps_its_answers_hints_and_tries() {
     let lesson = lesson("leader-in-the-minority");
     for (card, seconds) in (0..lesson.cards.len()).flat_map(|card| [(card, 0), (card, 2)]) {

@@ -211,10 +211,10 @@ impl Criterion {
     /// Returns the name of the lab's goal that this criterion requires to hold, if any.
     pub(crate) fn lab_goal(&self) -> Option<&str> {
         match self {
-            Criterion::Holds(Condition::Goal(goal) | Condition::Invariant(goal), _)
-            | Criterion::During(Condition::Goal(goal) | Condition::Invariant(goal), ..) => {
-                Some(goal)
-            }
+            Criterion::Holds(Condition::Goal(goal), _)
+            | Criterion::During(Condition::Goal(goal), ..) => Some(goal.name),
+            Criterion::Holds(Condition::Invariant(name), _)
+            | Criterion::During(Condition::Invariant(name), ..) => Some(name),
             _ => None,
         }
     }

@@ -295,7 +295,7 @@ impl CheckRun {
         self.result.obstacle = None;
 
         if violated.is_empty() {
-            let why = self.run.why_unmet(None);
+            let why = self.explanation("why-unserved", &[]);
             let why = why.as_deref().unwrap_or(tr!("the program has not done its job even once"));
             self.record_obstacle(&tr!("{why}, so the program earns no points"));
         }
@@ -375,7 +375,7 @@ impl CheckRun {
         let is_violation = violation.is_some();
         let follows_violation = self.result.failures.iter().flatten().any(|it| it.is_violation);
         let event = match violation {
-            Some(it) => Some((it.step, timed_event(it.time, &it.why))),
+            Some(it) => Some((it.step, timed_event(it.time, &it.why.to_string()))),
             // What happens after a violation, such as a program error, is probably its consequence.
             None if follows_violation => None,
             None => self.explain_once(index),
@@ -417,11 +417,17 @@ impl CheckRun {
         }
 
         Some(Reason {
-            text: self.run.why_unmet(Some(&condition.to_string()))?,
+            text: self.explanation("why-unmet", &[condition.to_string().into()])?,
             condition: condition.clone(),
             missed_at: (deadline.max(status.changed_at), self.run.next_step().saturating_sub(1)),
             false_since: status.changed_at,
         })
+    }
+
+    /// Returns the text of one of the lab's readings that explain a program's failure to its author.
+    fn explanation(&self, name: &str, arguments: &[faultline_sim::Fact]) -> Option<String> {
+        let reading = self.run.readings().iter().find(|it| it.name == name)?;
+        Some(self.run.read(reading, arguments)?.text()?.into())
     }
 
     fn record_obstacle(&mut self, why: &str) {

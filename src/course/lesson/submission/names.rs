@@ -134,7 +134,7 @@ pub(crate) fn name_seed_error_with(lesson: &Lesson, seed: u64) -> Option<ScriptE
 /// node has that role in `other`. `other` is the same lesson with another seed.
 fn hard_coded_node_error(lesson: &Lesson, other: &Lesson) -> Option<ScriptError> {
     lesson.cards.iter().zip(&other.cards).find_map(|(card, other_card)| {
-        let role = card.script.setup.lab().selectors.first()?.name;
+        let role = card.script.setup.lab().selectors().next()?.name;
         let node_with_role =
             |card: &Card| open_session(card, None).ok().and_then(|run: Session| run.find(role));
         let here = node_with_role(card)?;

@@ -203,7 +203,17 @@ async fn solve(late: &OnCallShift, cause: &Cause, draft: &Draft) -> Result<Proof
 
 /// Returns the deepest part at which requests pile up. The parts in front of it may only be waiting for it.
 fn bottleneck(shift: &OnCallShift) -> Option<NodeId> {
-    Some(shift.run.system_map()?.parts.iter().rfind(|part| part.waiting >= BACKLOG_MIN)?.id)
+    Some(
+        shift
+            .outage
+            .setup
+            .lab()
+            .system_map(&*shift.run)?
+            .parts
+            .iter()
+            .rfind(|part| part.waiting >= BACKLOG_MIN)?
+            .id,
+    )
 }
 
 /// Returns the plan with these operations, or `None` if one of them is repeated or not offered.

@@ -102,8 +102,8 @@ pub fn generate(design: &Setup, level: Level, number: u32) -> Sliced<Result<Inci
 
 async fn search(design: Setup, level: Level, number: u32) -> Result<Incident, String> {
     let map = design
-        .start()?
-        .system_map()
+        .lab()
+        .system_map(&*design.start()?)
         .ok_or(tr!("an incident needs a design of the lab `system`"))?;
     let mut rng = Rng::new(number.into(), Purpose::Outside(level as u64), 0);
     let start_minute = rng.below(24 * 60);

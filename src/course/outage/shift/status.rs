@@ -5,7 +5,7 @@ use super::OnCallShift;
 impl OnCallShift {
     /// Returns whether the jobs of a queue count towards the goal.
     pub fn counts_jobs(&self) -> bool {
-        self.run.system_map().is_some_and(|it| it.has_job_goal)
+        self.outage.setup.lab().system_map(&*self.run).is_some_and(|it| it.has_job_goal)
     }
 
     /// Returns how many of the latest second's failed requests were not admitted.
@@ -28,6 +28,6 @@ impl OnCallShift {
     }
 
     pub(super) fn turned_away_total(&self) -> u64 {
-        self.run.system_map().map_or(0, |it| it.turned_away)
+        self.outage.setup.lab().system_map(&*self.run).map_or(0, |it| it.turned_away)
     }
 }

@@ -4,7 +4,7 @@ use faultline_kit::breaker::{Settings, WindowKind};
 use faultline_kit::params;
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
 use faultline_kit::{Param, SWITCH, seeded_bug};
-use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
+use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, phrase};
 
 use super::retries::{Outermost, Retries};
 use super::variants::Flaw;
@@ -124,10 +124,14 @@ impl Config {
     }
 
     /// Returns a warning if the settings overload the service or make every call time out.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self) -> Option<Phrase> {
         let plan = path::Config::plan(self);
         validate::overload(plan, self.work_time, self.threads).or_else(|| {
-            validate::timeout_too_short(tr!("the call timeout"), self.call_timeout, self.latency)
+            validate::timeout_too_short(
+                phrase!("the call timeout"),
+                self.call_timeout,
+                self.latency,
+            )
         })
     }
 

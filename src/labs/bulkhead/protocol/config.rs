@@ -5,7 +5,7 @@ use faultline_kit::choices;
 use faultline_kit::params;
 use faultline_kit::path::mechanism::CLASS_DRAWS;
 use faultline_kit::path::{self, Arrivals, Capacity, Class, Plan, Work, params, validate};
-use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
+use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -80,7 +80,7 @@ impl Config {
     }
 
     /// Returns a warning if the settings overload the gateway or make every call time out.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self) -> Option<Phrase> {
         let threads = match self.walls {
             Isolation::Shared => self.total_threads(),
             // Each dependency gets a third of the requests, so the smallest pool fills first. The gateway's effective
@@ -91,7 +91,11 @@ impl Config {
         };
 
         validate::overload(path::Config::plan(self), self.work_time, threads).or_else(|| {
-            validate::timeout_too_short(tr!("the call timeout"), self.call_timeout, self.latency)
+            validate::timeout_too_short(
+                phrase!("the call timeout"),
+                self.call_timeout,
+                self.latency,
+            )
         })
     }
 

@@ -7,7 +7,7 @@ use faultline_kit::detection::phi::{Settings, Shape};
 use faultline_kit::detection::watch::{ALL_DETECTORS, Detector, Thresholds, Watch};
 use faultline_kit::jobs::{self, Jobs};
 use faultline_kit::params;
-use faultline_sim::{Latency, LinkSettings, Span, tr};
+use faultline_sim::{Latency, LinkSettings, Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -127,12 +127,12 @@ impl Config {
     }
 
     /// Returns a warning if the timeouts are so short that nodes will suspect healthy peers.
-    pub fn timing_warning(&self) -> Option<String> {
+    pub fn timing_warning(&self) -> Option<Phrase> {
         let latency = self.latency_max();
         let heartbeat = self.heartbeat;
         let silence = (heartbeat + latency).max(latency + latency);
         if self.timeout_min <= silence {
-            return Some(tr!(
+            return Some(phrase!(
                 "the shortest heartbeat timeout is {timeout}: with heartbeats every {heartbeat} and a latency of up to {latency} it \
                  must be above {silence}",
                 timeout = self.timeout_min
@@ -140,7 +140,7 @@ impl Config {
         }
 
         (self.ok_timeout <= latency + latency).then(|| {
-            tr!(
+            phrase!(
                 "the OK timeout is {timeout}: with a latency of up to {latency} an OK may take {time}",
                 timeout = self.ok_timeout,
                 time = latency + latency

@@ -10,7 +10,7 @@ use faultline_sim::stage::{Drawing, Stage, SuggestedAction};
 use faultline_sim::world::StepKind;
 use faultline_sim::{
     Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, Input, NodeId, Outcome,
-    Panel, Phrase, RequestLog, Service, Span, Spec, Time, Value, World, msg, phrase, tr,
+    Panel, Phrase, RequestLog, Service, Span, Spec, Stopwatch, Time, Value, World, msg, phrase, tr,
 };
 
 use crate::protocol::config::Config;
@@ -176,31 +176,6 @@ struct ObservedNode {
     known_leader: Option<NodeId>,
     is_acting_leader: bool,
     is_electing: bool,
-}
-
-/// The total time during which a condition has held.
-#[derive(Clone, Copy, Default)]
-struct Stopwatch {
-    /// Start of the current period, while the condition holds.
-    since: Option<Time>,
-    /// Total duration of the earlier periods.
-    earlier: Span,
-}
-
-impl Stopwatch {
-    fn started_at(now: Time) -> Stopwatch {
-        Stopwatch { since: Some(now), earlier: Span::ZERO }
-    }
-
-    fn set_running(&mut self, is_running: bool, now: Time) {
-        if is_running != self.since.is_some() {
-            *self = Stopwatch { since: is_running.then_some(now), earlier: self.total(now) };
-        }
-    }
-
-    fn total(&self, now: Time) -> Span {
-        self.earlier + self.since.map_or(Span::ZERO, |since| now.since(since))
-    }
 }
 
 /// Maximum number of election epochs stored per node.

@@ -1,7 +1,7 @@
 //! Parameters of the lab.
 
 use faultline_kit::{Param, SWITCH, choices, params};
-use faultline_sim::{Span, Time, tr};
+use faultline_sim::{Phrase, Span, Time, phrase};
 
 use super::variants::Flaw;
 
@@ -44,11 +44,11 @@ impl Config {
     }
 
     /// Returns a warning if no vote can arrive in time.
-    pub fn timeout_warning(&self) -> Option<String> {
+    pub fn timeout_warning(&self) -> Option<Phrase> {
         let vote = self.latency + self.latency;
         let timeout = self.timeout;
         (timeout <= vote).then(|| {
-            tr!("the timeout is {timeout}, but a vote takes {vote}: every transfer will abort")
+            phrase!("the timeout is {timeout}, but a vote takes {vote}: every transfer will abort")
         })
     }
 }

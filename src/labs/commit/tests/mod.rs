@@ -2,7 +2,7 @@
 
 mod picture;
 
-use faultline_kit::{Run, Setup, run_until};
+use faultline_kit::{Setup, run_until};
 use faultline_play::analysis::search::{Plan, Search, Target};
 use faultline_play::{Limits, Outcome, Script, run_script};
 use faultline_sim::{Input, Time};

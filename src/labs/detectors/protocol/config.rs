@@ -6,7 +6,7 @@ use faultline_kit::Param;
 use faultline_kit::detection::network::Network;
 use faultline_kit::{choices, params, seeded_bug};
 use faultline_sim::language::translate;
-use faultline_sim::{Span, msg, tr};
+use faultline_sim::{Phrase, Span, msg, phrase};
 
 use super::ensemble::{DETECTOR_NAMES, DetectorKind, first_heartbeat_timeout};
 use super::variants::Flaw;
@@ -84,12 +84,12 @@ impl Config {
 
     /// Returns a warning if the probe detector is selected and would suspect healthy nodes, because an answer may take
     /// longer than an interval.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self) -> Option<Phrase> {
         let latency = self.network.latency.1;
         let interval = self.interval;
         let answer = latency + latency;
         (self.kind == DetectorKind::Probe && interval <= answer).then(|| {
-            tr!(
+            phrase!(
                 "the heartbeat interval is {interval}, but with a latency of up to {latency} an answer to a \
                  probe may take {answer}"
             )

@@ -2,7 +2,7 @@
 
 use faultline_kit::Param;
 use faultline_kit::params;
-use faultline_sim::{Span, Time, tr};
+use faultline_sim::{Phrase, Span, Time, phrase, tr};
 
 use super::battle::{BattleSettings, Order, REPORT_ROUNDS_MAX};
 use super::variants::Flaw;
@@ -60,10 +60,10 @@ impl Config {
 
     /// Returns a warning if there are enough generals for one round of reports, but too few for the configured number
     /// of rounds.
-    pub fn rounds_warning(&self) -> Option<String> {
+    pub fn rounds_warning(&self) -> Option<Phrase> {
         let Config { generals, reports, .. } = *self;
         (!self.signed && reports > 1 && (4..=3 * reports).contains(&generals)).then(|| {
-            tr!(
+            phrase!(
                 "{reports} rounds of reports need {needed} generals: with {generals}, the extra round can do harm",
                 needed = 3 * reports + 1
             )

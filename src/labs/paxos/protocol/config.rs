@@ -1,7 +1,7 @@
 //! Parameters of the lab.
 
 use faultline_kit::{Param, params};
-use faultline_sim::{Span, Time, tr, trn};
+use faultline_sim::{Phrase, Span, Time, phrase, trn};
 
 use super::message::Name;
 use super::variants::Flaw;
@@ -69,10 +69,10 @@ impl Config {
     }
 
     /// Explains why the settings cannot work, if so.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self) -> Option<Phrase> {
         if self.timeout <= Span(4 * self.latency.0) + PAUSE {
-            return Some(tr!("the timeout is too short for a round").into());
+            return Some(phrase!("the timeout is too short for a round"));
         }
-        (!self.quorums_overlap()).then(|| tr!("the quorums need not overlap").into())
+        (!self.quorums_overlap()).then(|| phrase!("the quorums need not overlap"))
     }
 }

@@ -1,7 +1,7 @@
 //! Parameters of the lab, and the quorum sizes derived from them.
 
 use faultline_kit::{Param, params, seeded_bug};
-use faultline_sim::{NodeId, Span, tr};
+use faultline_sim::{NodeId, Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -50,10 +50,10 @@ impl Config {
     }
 
     /// Returns a warning if the timeout is too short for any reply to arrive.
-    pub fn timing_warning(&self) -> Option<String> {
+    pub fn timing_warning(&self) -> Option<Phrase> {
         let answer = Span(5 * self.latency.0);
         (self.timeout <= answer).then(|| {
-            tr!(
+            phrase!(
                 "the timeout is {timeout}, but an answer takes {answer}, so every primary counts as failed",
                 timeout = self.timeout
             )

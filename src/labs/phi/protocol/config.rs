@@ -4,7 +4,7 @@ use faultline_kit::detection::network::Network;
 use faultline_kit::detection::phi::{Phi, SHAPES, Settings, Shape};
 use faultline_kit::params;
 use faultline_kit::{Param, SWITCH};
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -88,17 +88,17 @@ impl Config {
 
     /// Returns a warning if the initial estimate or the longest recorded interval is shorter than the heartbeat
     /// interval. Either setting makes the monitor suspect healthy nodes.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self) -> Option<Phrase> {
         let Config { interval, estimate, longest, .. } = *self;
         if estimate < interval {
-            return Some(tr!(
+            return Some(phrase!(
                 "the initial estimate of {estimate} is below the interval of {interval}, so heartbeats are \
                  expected too early"
             ));
         }
 
         (longest < interval).then(|| {
-            tr!("only intervals up to {longest} are recorded, but the heartbeat interval is {interval}")
+            phrase!("only intervals up to {longest} are recorded, but the heartbeat interval is {interval}")
         })
     }
 

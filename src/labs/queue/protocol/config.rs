@@ -1,7 +1,7 @@
 //! Parameters of the lab.
 
 use faultline_kit::{Param, SWITCH, choices, params};
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -69,9 +69,9 @@ impl Config {
         self.work + Span(4 * LATENCY.0)
     }
 
-    pub fn timeout_warning(&self) -> Option<String> {
+    pub fn timeout_warning(&self) -> Option<Phrase> {
         (self.ack == Ack::After && self.visibility <= self.round_trip())
-            .then(|| tr!("the visibility timeout is too short").into())
+            .then(|| phrase!("the visibility timeout is too short"))
     }
 
     /// Returns whether workers look for duplicates before packing, in place of the warehouse's own check.

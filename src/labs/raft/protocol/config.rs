@@ -8,7 +8,7 @@ use faultline_kit::detection::watch::{ALL_DETECTORS, Detector, Thresholds, Watch
 use faultline_kit::jobs::{self, Jobs};
 use faultline_kit::params;
 use faultline_kit::{Param, SWITCH};
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase, tr};
 
 use super::node::ServerSet;
 use super::variants::Flaw;
@@ -145,11 +145,11 @@ impl Config {
     /// Returns a warning if the election timeout is so short that followers will suspect a healthy leader. The timeout
     /// must cover two waits: the two message delays between a follower's vote and the first heartbeat, and the
     /// heartbeat interval plus one message delay between later heartbeats.
-    pub fn timing_warning(&self) -> Option<String> {
+    pub fn timing_warning(&self) -> Option<Phrase> {
         let Config { election_min: timeout, heartbeat, latency_max: latency, .. } = *self;
         let enough = (heartbeat + latency).max(latency + latency);
         (timeout <= enough).then(|| {
-            tr!(
+            phrase!(
                 "the shortest election timeout is {timeout}: with heartbeats every {heartbeat} and a latency of up to \
                  {latency} it must be above {enough}"
             )

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_sim::language::deferred::Argument;
+use faultline_sim::language::Argument;
 use faultline_sim::text::{Text, append_display};
 use faultline_sim::{Phrase, append, text};
 

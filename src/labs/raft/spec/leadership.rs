@@ -2,7 +2,7 @@
 
 use crate::protocol::log::Term;
 use crate::protocol::node::{Node, ServerSet};
-use faultline_sim::{Condition, NodeId, Service, Span, Time, World, msg};
+use faultline_sim::{Condition, NodeId, Service, Stopwatch, Time, World, msg};
 
 use super::{ObservedServer, RaftSpec, RoleKind, node_index};
 
@@ -31,31 +31,6 @@ impl Leadership {
             leaderless_time: started,
             ..Leadership::default()
         }
-    }
-}
-
-/// The total time during which a condition has held.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Stopwatch {
-    /// Start of the current period, while the condition holds.
-    since: Option<Time>,
-    /// Total duration of the earlier periods.
-    earlier: Span,
-}
-
-impl Stopwatch {
-    fn started_at(now: Time) -> Stopwatch {
-        Stopwatch { since: Some(now), earlier: Span::ZERO }
-    }
-
-    fn set_running(&mut self, is_running: bool, now: Time) {
-        if is_running != self.since.is_some() {
-            *self = Stopwatch { since: is_running.then_some(now), earlier: self.total(now) };
-        }
-    }
-
-    pub(super) fn total(&self, now: Time) -> Span {
-        self.earlier + self.since.map_or(Span::ZERO, |since| now.since(since))
     }
 }
 

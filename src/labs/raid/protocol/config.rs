@@ -5,7 +5,7 @@ use faultline_kit::detection::network::Network;
 use faultline_kit::params;
 use faultline_kit::records::ClientSettings;
 use faultline_kit::{Param, Setup};
-use faultline_sim::{NodeId, Span, tr};
+use faultline_sim::{NodeId, Phrase, Span, phrase};
 
 use super::code::{Chunk, Code};
 use super::message::{ARRAY, Sector, Stripe};
@@ -75,7 +75,7 @@ impl Config {
     }
 
     /// Returns a warning if the disk timeout is so short that a healthy disk may not answer in time.
-    pub fn timeout_warning(&self) -> Option<String> {
+    pub fn timeout_warning(&self) -> Option<Phrase> {
         let (_, latency) = self.network.latency;
         // If requests arrive faster than a disk serves them, the disk's queue can hold one request per stripe.
         // Otherwise the queue holds at most two requests.
@@ -84,7 +84,7 @@ impl Config {
         let longest = latency + Span(self.work.0 * requests) + latency;
         (self.disk_timeout <= longest).then(|| {
             let ms = self.disk_timeout.us() / 1_000;
-            tr!("the disk timeout is {ms} ms, but a healthy disk may take {longest} to answer")
+            phrase!("the disk timeout is {ms} ms, but a healthy disk may take {longest} to answer")
         })
     }
 

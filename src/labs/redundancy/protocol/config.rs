@@ -3,7 +3,7 @@
 use faultline_kit::Param;
 use faultline_kit::choices;
 use faultline_kit::params;
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -66,11 +66,11 @@ impl Config {
     }
 
     /// Returns a warning if the load exceeds the total capacity even without a fault.
-    pub fn overload_warning(&self) -> Option<String> {
+    pub fn overload_warning(&self) -> Option<Phrase> {
         let all = self.capacity * u64::from(self.servers);
         let too_many = !self.is_active_passive() && self.rate > all;
         too_many.then(|| {
-            tr!(
+            phrase!(
                 "the load is {rate} requests/s, but the servers can handle only {all}",
                 rate = self.rate
             )

@@ -3,7 +3,7 @@
 use faultline_kit::detection::network::Network;
 use faultline_kit::params;
 use faultline_kit::{Param, SWITCH, Setup};
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -56,19 +56,19 @@ impl Config {
     }
 
     /// Returns a warning if a timeout is too short for the network's round-trip time.
-    pub fn timeout_warning(&self) -> Option<String> {
+    pub fn timeout_warning(&self) -> Option<Phrase> {
         let (_, latency) = self.network.latency;
         let round_trip = Span(2 * latency.0);
         let ms = |span: Span| span.us() / 1_000;
         if self.retry <= round_trip {
-            return Some(tr!(
+            return Some(phrase!(
                 "the retry interval is {interval} ms, but an answer may take {round_trip}",
                 interval = ms(self.retry)
             ));
         }
 
         (self.primary && self.heartbeat_interval() <= round_trip).then(|| {
-            tr!(
+            phrase!(
                 "the failover timeout is {timeout} ms, but four answers from a healthy primary may take {longest}",
                 timeout = ms(self.detect), longest = Span(HEARTBEATS_PER_FAILOVER_TIMEOUT * round_trip.0)
             )

@@ -2,7 +2,7 @@
 
 use faultline_kit::Param;
 use faultline_kit::params;
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase};
 
 use super::node::SUSPECT_AFTER_ATTEMPTS;
 use super::variants::Flaw;
@@ -21,11 +21,11 @@ params! {
 
 impl Config {
     /// Returns a warning if the timeout is so short that the client will suspect a healthy server.
-    pub fn timing_warning(&self) -> Option<String> {
+    pub fn timing_warning(&self) -> Option<Phrase> {
         let reply = self.latency + self.latency;
         let suspect_after = Span(self.timeout.0 * SUSPECT_AFTER_ATTEMPTS);
         (suspect_after <= reply).then(|| {
-            tr!("the timeout is {timeout}: a reply takes {reply}, but the client suspects the server after {suspect_after}", timeout = self.timeout)
+            phrase!("the timeout is {timeout}: a reply takes {reply}, but the client suspects the server after {suspect_after}", timeout = self.timeout)
         })
     }
 }

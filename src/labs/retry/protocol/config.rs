@@ -3,7 +3,7 @@
 use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
 use faultline_kit::{Param, SWITCH, budget, params, seeded_bug};
-use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
+use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, phrase};
 
 use super::mechanism::RetryPolicy;
 use super::variants::Flaw;
@@ -122,10 +122,10 @@ impl Config {
     }
 
     /// Returns a warning if the settings overload the database or make every call time out.
-    pub fn config_warning(&self) -> Option<String> {
+    pub fn config_warning(&self) -> Option<Phrase> {
         let plan = path::Config::plan(self);
         validate::overload(plan, self.work_time, self.threads).or_else(|| {
-            validate::timeout_too_short(tr!("the call timeout"), self.timeout, self.latency)
+            validate::timeout_too_short(phrase!("the call timeout"), self.timeout, self.latency)
         })
     }
 

@@ -3,7 +3,7 @@
 use faultline_kit::Param;
 use faultline_kit::choices;
 use faultline_kit::params;
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase};
 
 use super::variants::Flaw;
 
@@ -51,7 +51,7 @@ impl Config {
     }
 
     /// Returns a warning if the timeout is so short that the transfer service abandons or suspects healthy steps.
-    pub fn timeout_warning(&self) -> Option<String> {
+    pub fn timeout_warning(&self) -> Option<Phrase> {
         let answer = self.latency + self.latency;
         let timeout = self.timeout;
         let is_too_short = |timeouts: u64| Span(timeout.0 * timeouts) <= answer;
@@ -65,10 +65,11 @@ impl Config {
         };
 
         let result = if gives_up {
-            tr!("every step will count as failed")
+            phrase!("every step will count as failed")
         } else {
-            tr!("healthy services will be suspected")
+            phrase!("healthy services will be suspected")
         };
-        suspects.then(|| tr!("the timeout is {timeout}, but an answer takes {answer}: {result}"))
+        suspects
+            .then(|| phrase!("the timeout is {timeout}, but an answer takes {answer}: {result}"))
     }
 }

@@ -5,7 +5,7 @@ use faultline_kit::params;
 use faultline_kit::path::mechanism::CLASS_DRAWS;
 use faultline_kit::path::{self, Arrivals, Capacity, Class, Plan, Work, params, validate};
 use faultline_kit::{Param, SWITCH, Setup, seeded_bug};
-use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
+use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, phrase};
 
 use super::limit;
 use super::variants::Flaw;
@@ -105,10 +105,14 @@ impl Config {
     }
 
     /// Returns a warning if the settings overload the service or make every request time out.
-    pub fn config_warning(&self) -> Option<String> {
+    pub fn config_warning(&self) -> Option<Phrase> {
         let plan = path::Config::plan(self);
         validate::overload(plan, self.thread_time(), self.threads).or_else(|| {
-            validate::timeout_too_short(tr!("the users' timeout"), self.user_timeout, self.latency)
+            validate::timeout_too_short(
+                phrase!("the users' timeout"),
+                self.user_timeout,
+                self.latency,
+            )
         })
     }
 

@@ -4,7 +4,7 @@ use faultline_kit::Param;
 use faultline_kit::detection::network::Network;
 use faultline_kit::detection::{next_beat_within, suspicion};
 use faultline_kit::params;
-use faultline_sim::{Span, tr};
+use faultline_sim::{Phrase, Span, phrase, tr};
 
 use super::variants::Flaw;
 
@@ -75,13 +75,15 @@ impl Config {
     }
 
     /// Returns a warning if members would suspect healthy nodes, because an answer may take longer than a period.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self) -> Option<Phrase> {
         let latency = self.network.latency.1;
         let period = self.period;
         let answer = latency + latency;
         (!self.all_to_all && period <= answer).then(|| {
-            tr!("the period is {period}, but with a latency of up to {latency} an answer may take \
-                 {answer}")
+            phrase!(
+                "the period is {period}, but with a latency of up to {latency} an answer may take \
+                 {answer}"
+            )
         })
     }
 

@@ -1,7 +1,5 @@
 //! Tests that the usual ways to write a design are read correctly, and that suggestions do no harm.
 
-use faultline_kit::Run;
-
 use super::formulas::build_script;
 use super::{node_named, play_script};
 use crate::protocol::Role;

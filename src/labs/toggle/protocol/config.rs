@@ -4,7 +4,7 @@ use faultline_kit::Param;
 use faultline_kit::params;
 use faultline_kit::path::mechanism::CLASS_DRAWS;
 use faultline_kit::path::{self, Arrivals, Capacity, Class, Plan, Work, params, validate};
-use faultline_sim::{Latency, LinkSettings, NodeId, Span, tr};
+use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, phrase};
 
 use super::feature::{Feature, PAGE_FEATURES};
 use super::mechanism::{BrownoutOrder, ORDER_NAMES, ToggleSettings};
@@ -91,16 +91,15 @@ impl Config {
     }
 
     /// Returns a warning if a timeout is too short for any call to succeed.
-    pub fn warning(&self) -> Option<String> {
-        validate::timeout_too_short(tr!("the feature timeout"), self.timeout, self.latency).or_else(
-            || {
+    pub fn warning(&self) -> Option<Phrase> {
+        validate::timeout_too_short(phrase!("the feature timeout"), self.timeout, self.latency)
+            .or_else(|| {
                 validate::timeout_too_short(
-                    tr!("the wallet timeout"),
+                    phrase!("the wallet timeout"),
                     self.bank_timeout,
                     self.latency,
                 )
-            },
-        )
+            })
     }
 
     pub fn link(&self) -> LinkSettings {

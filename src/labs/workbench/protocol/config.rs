@@ -6,7 +6,7 @@ use faultline_kit::Param;
 use faultline_kit::choices;
 use faultline_kit::params;
 use faultline_sim::rng::mix;
-use faultline_sim::{Latency, NodeId, Roster, Span, tr};
+use faultline_sim::{Latency, NodeId, Phrase, Roster, Span, phrase};
 
 use super::node::{COMPUTER_PREFIX, PAYMENT_SERVICE, USER_PREFIX};
 use super::variants::Flaw;
@@ -148,13 +148,13 @@ impl Config {
     }
 
     /// Returns a warning if no answer can arrive in time.
-    pub fn warning(&self) -> Option<String> {
+    pub fn warning(&self) -> Option<Phrase> {
         let answer = self.latency + self.latency;
         let timeout = self.call_timeout;
         let makes_calls = self.class.is_election()
             || matches!(self.class, ProgramClass::Breaker | ProgramClass::Retry);
         (makes_calls && timeout <= answer).then(|| {
-            tr!("the call timeout is {timeout}, but an answer takes {answer}: every call fails")
+            phrase!("the call timeout is {timeout}, but an answer takes {answer}: every call fails")
         })
     }
 }

@@ -21,7 +21,8 @@ use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
     Audience, Belief, Broken, Claim, Condition, FieldType, FieldTypes, Message, NodeCaption,
-    NodeId, Outcome, Phrase, RequestLog, Service, Span, Spec, Time, World, msg, phrase, tr,
+    NodeId, Outcome, Phrase, RequestLog, Service, Span, Spec, Stopwatch, Time, World, msg, phrase,
+    tr,
 };
 
 use crate::protocol::computer::Computer;
@@ -212,10 +213,8 @@ pub struct WorkbenchSpec {
     /// The invariants that the last step violated for the first time.
     new_violations: Vec<Broken>,
     reported_invariants: Vec<&'static str>,
-    /// The total time without a leader up to the last step.
-    past_leaderless: Span,
-    /// The time of the last step, if there has been no leader since.
-    leaderless_since: Option<Time>,
+    /// The time during which no running node considered itself the leader.
+    leaderless: Stopwatch,
 }
 
 impl WorkbenchSpec {
@@ -245,17 +244,11 @@ impl WorkbenchSpec {
         if let AnyClassChecker::Workload(it) = &self.class_checker { Some(it) } else { None }
     }
 
-    /// Returns the total time without a leader up to `now`.
-    fn leaderless(&self, now: Time) -> Span {
-        self.past_leaderless + self.leaderless_since.map_or(Span::ZERO, |since| now.since(since))
-    }
-
     fn track_leaderless(&mut self, world: &World<Node>) {
         let has_leader = world.nodes().any(|(_, condition, node)| {
             condition == Condition::Up && node.computer().is_some_and(Computer::is_shown_as_leader)
         });
-        self.past_leaderless = self.leaderless(world.now());
-        self.leaderless_since = (!has_leader).then_some(world.now());
+        self.leaderless.set_running(!has_leader, world.now());
     }
 }
 
@@ -288,8 +281,7 @@ impl Spec<Node> for WorkbenchSpec {
             console: Console::default(),
             new_violations: Vec::new(),
             reported_invariants: Vec::new(),
-            past_leaderless: Span::ZERO,
-            leaderless_since: Some(Time::ZERO),
+            leaderless: Stopwatch::started_at(Time::ZERO),
         }
     }
 

@@ -92,8 +92,12 @@ fn fault_search_offers_program_goals_and_rechecks_findings_on_corrected_code() {
     assert_eq!(offered, ["users", "invariants", "covered", "runs-on", "one-recovery"]);
     let mut own = as_printed_setup("bully").corrected();
     own.set_program(&as_printed_setup("bully").program().unwrap()).unwrap();
-    let mut hunt =
-        Search::new(Plan { target: Target::Goal("agreed"), runs: 200, ..Plan::new(own) }).unwrap();
+    let mut hunt = Search::new(Plan {
+        target: Target::Goal(crate::LAB.goal("agreed").unwrap()),
+        runs: 200,
+        ..Plan::new(own)
+    })
+    .unwrap();
     while hunt.advance(10_000) {}
     assert_eq!(hunt.found().unwrap().is_survived, Some(true));
 }

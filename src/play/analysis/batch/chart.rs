@@ -165,7 +165,7 @@ mod tests {
     #[test]
     fn histogram_bars_and_cdf_line_are_positioned_by_value() {
         let distribution = Distribution::new([Some(0), Some(50), Some(50), Some(100)]);
-        let chart = Chart::new(&[distribution], &Measure::Violations);
+        let chart = Chart::new(&[distribution], &Measure::violations());
         assert!(!chart.logarithmic);
         assert_eq!(chart.tallest, 2);
         assert_eq!(chart.shapes[0].line, "M0 1000H0V750H500V500V250H1000V0H1000");
@@ -177,14 +177,14 @@ mod tests {
 
     #[test]
     fn cdf_stays_below_100_percent_when_some_runs_have_no_value() {
-        let chart = Chart::new(&[Distribution::new([Some(1), None])], &Measure::Violations);
+        let chart = Chart::new(&[Distribution::new([Some(1), None])], &Measure::violations());
         assert!(chart.shapes[0].line.ends_with("V500H1000"), "{chart:?}");
     }
 
     #[test]
     fn a_long_tail_gets_a_logarithmic_axis() {
         let distribution = Distribution::new([Some(100), Some(1_000), Some(10_000)]);
-        let chart = Chart::new(&[distribution], &Measure::Violations);
+        let chart = Chart::new(&[distribution], &Measure::violations());
         assert!(chart.logarithmic);
         let ticks: Vec<u32> = chart.ticks.iter().map(|tick| tick.at).collect();
         assert_eq!(ticks, [0, 151, 349, 500, 651, 849, 1000]);
@@ -193,7 +193,7 @@ mod tests {
     #[test]
     fn chart_is_empty_when_no_run_has_a_value() {
         assert_eq!(
-            Chart::new(&[Distribution::new([None])], &Measure::Violations),
+            Chart::new(&[Distribution::new([None])], &Measure::violations()),
             Chart::default()
         );
     }

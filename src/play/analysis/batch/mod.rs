@@ -5,7 +5,6 @@
 
 mod chart;
 mod distribution;
-mod measure;
 mod part;
 mod sweep;
 
@@ -14,16 +13,14 @@ use std::ops::Range;
 use serde::Serialize;
 
 use faultline_kit::{Param, Setup};
-use faultline_sim::view::Metric;
 use faultline_sim::{StepIndex, Time, tr};
 
+use crate::analysis::measure::{Measure, MeasureRecorder};
 use crate::script::run::{Limits, PlaybackEvent, ScriptPlayer};
 use crate::script::{Script, ScriptError};
 
 pub use chart::{Chart, SIDE, Shape, Tick};
 pub use distribution::{Buckets, Distribution};
-use measure::{FinalState, MeasureRecorder};
-pub use measure::{Measure, Moment};
 pub use part::{BatchPart, PartResult};
 pub use sweep::{Axes, Curve, Curves, Sweep};
 
@@ -73,11 +70,6 @@ impl RunResult {
     }
 }
 
-/// Returns the lab's metrics at the start of a run with this setup.
-pub fn figures(setup: &Setup) -> Result<Vec<Metric>, String> {
-    Ok(setup.start()?.scene().metrics)
-}
-
 /// Returns, in script syntax, the settings in which `setup` differs from `other`. A differing setting is included even
 /// if `setup` has the default value for it. Both setups must belong to the same lab. The seed is ignored.
 pub fn setup_difference(setup: &Setup, other: &Setup) -> String {
@@ -113,6 +105,7 @@ impl Batch {
         }
 
         let run = crate::script::started_run(&script.setup).map_err(refuse)?;
+        measures.iter().try_for_each(|it| it.term.check(&*run)).map_err(refuse)?;
         MeasureRecorder::new(&measures, script.setup.lab()).check(&*run).map_err(refuse)?;
         let run_indexes = 0..seeds as usize * setups.len();
         let script = Script { digest: None, ..script };
@@ -238,9 +231,8 @@ impl Batch {
     fn record_result(&mut self, player: ScriptPlayer, recorder: &MeasureRecorder) {
         let outcome = player.finish();
         let (setup, seed) = self.next_setup_and_seed();
-        let end = FinalState { metrics: outcome.run.scene().metrics, faults: outcome.run.faults() };
         let values = self.measures.iter();
-        let values = values.map(|measure| recorder.evaluate(measure, outcome.run.as_ref(), &end));
+        let values = values.map(|measure| recorder.evaluate(measure, outcome.run.as_ref()));
 
         let unchecked = self
             .script

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use faultline_kit::Setup;
 use faultline_sim::{Span, StepIndex, Time};
 
-use super::{Batch, Measure, RunResult, figures};
+use super::{Batch, Measure, RunResult};
 use crate::jobs::{Job, Task, pause, wire};
 use crate::{Limits, Script};
 
@@ -138,10 +138,8 @@ impl TryFrom<SerializedPart> for BatchPart {
     fn try_from(
         SerializedPart { runs, script, setups, measures, limits }: SerializedPart,
     ) -> Result<BatchPart, String> {
-        let figures = figures(&script.setup)?;
         let (steps, settle, wait) = limits;
-        let measures =
-            measures.iter().map(|text| Measure::read(text, script.setup.lab(), &figures));
+        let measures = measures.iter().map(|text| Measure::read(text, script.setup.lab()));
         Ok(BatchPart {
             runs,
             setups: setups.into_iter().map(|text| text.0).collect(),

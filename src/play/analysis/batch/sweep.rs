@@ -170,9 +170,8 @@ impl Curves {
 
 /// Returns the lab's formula that predicts `measure`, if any.
 fn find_formula(batch: &Batch, measure: &Measure) -> Option<&'static Formula> {
-    let Measure::Figure(name, _) = measure else { return None };
     let formulas = batch.setups().first()?.lab().formulas;
-    formulas.iter().find(|formula| formula.figure == *name)
+    formulas.iter().find(|formula| formula.figure == measure.term.reading.name)
 }
 
 /// Returns a linear axis from `least` to the largest of `values`.

@@ -29,10 +29,9 @@ impl Harm {
             (Question::Failure, it) => {
                 Harm { failing: if it.failed { it.failing } else { 0 }, total: it.total }
             }
-            (Question::Damage, _) => Harm {
-                failing: run.requests().is_some_and(|it| it.damage().is_some()).into(),
-                total: 1,
-            },
+            (Question::Damage, _) => {
+                Harm { failing: run.requests().damage().is_some().into(), total: 1 }
+            }
         }
     }
 
@@ -131,7 +130,7 @@ impl Replay<'_> {
                     pause().await;
                 }
             } else if now < end {
-                let deadline = self.run.requests().and_then(|log| log.next_change());
+                let deadline = self.run.requests().next_change();
                 let stops = [self.run.next_at(), deadline, Some(self.experiment.period.0)];
                 self.run.wait_until(
                     stops.into_iter().flatten().filter(|it| *it > now).fold(end, Time::min),

@@ -2,16 +2,17 @@
 
 use std::rc::Rc;
 
-use crate::explain::headline::state_without_requests;
-use crate::explain::names::labels::{fault_label, keyword_in_words, labelled, metric_label};
+use crate::explain::headline::{has_leaders, state_without_requests};
+use crate::explain::names::labels::{fault_label, keyword_in_words, labelled, reading_label};
 use crate::explain::names::words::{format_clock, format_span};
+use crate::script::Term;
 use crate::session::leadership::Tally;
 use faultline_kit::Lab;
 use faultline_kit::jobs::WRITES_LOST_METRIC;
 use faultline_kit::words::without_full_stop;
 use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
-use faultline_sim::{Metric, Scene, Service, Span, Violation, msg, tr, trn};
+use faultline_sim::{Metric, Scene, Service, Span, Unit, Violation, msg, tr, trn};
 
 use super::{Kind, Runs, Side};
 
@@ -45,86 +46,84 @@ pub struct FigureCell {
 /// The most metrics that are shown next to each run.
 const KEY_METRICS_MAX: usize = 4;
 
-/// The unit of a metric.
-#[derive(Clone, Copy)]
-pub(super) enum MetricUnit {
-    Count,
-    Time,
-}
+/// The unit of a plain number.
+const COUNT: Unit = Unit::Count("");
 
 impl Runs {
     /// Returns whether all compared labs have leaders.
     pub fn has_leaders(&self) -> bool {
-        let leads = |side: &Side| side.session.lab().selectors.iter().any(|s| s.name == "leader");
+        let leads = |side: &Side| has_leaders(side.session.lab());
         self.sides().iter().all(leads)
     }
 
     /// Returns the metrics up to the current time: first those computed the same way for every lab, then the labs' own.
     pub fn figures(&self) -> Vec<Figure> {
-        self.figures_named(|_, metric| metric.name)
+        self.figures_named(|_, name| name)
     }
 
     /// Like [`Runs::figures`], but names the labs' own metrics by their labels, as the Charts panel does.
     pub fn labelled_figures(&self) -> Vec<Figure> {
-        self.figures_named(metric_label)
+        self.figures_named(reading_label)
     }
 
-    fn figures_named(&self, name_of: fn(&Lab, &Metric) -> &'static str) -> Vec<Figure> {
+    fn figures_named(&self, name_of: fn(&Lab, &'static str) -> &'static str) -> Vec<Figure> {
         let scenes: Vec<Scene> = self.sides().iter().map(|side| side.session.scene()).collect();
         let key = |figure| Figure { main: true, ..figure };
         let tally = |side: &Side| side.session.leadership().tally_at(side.session.clock());
         let tallies: Vec<Tally> = self.sides().iter().map(tally).collect();
-        let counted = |name: &str, means: &str, unit: MetricUnit, of: fn(&Tally) -> u64| {
+        let counted = |name: &str, means: &str, unit: Unit, of: fn(&Tally) -> u64| {
             numeric_row(name, means, unit, tallies.iter().map(|tally| Some(of(tally))).collect())
         };
         let mut figures = Vec::new();
 
-        let counts = self.sides().iter().map(|side| side.session.run().message_counts());
-        let (of_nodes, of_clients): (Vec<_>, Vec<_>) =
-            counts.map(|(a, b)| (Some(a), Some(b))).unzip();
+        let values = |name| -> Vec<Option<u64>> {
+            let reading = Term::common(name).reading;
+            self.sides()
+                .iter()
+                .map(|side| side.session.run().read(reading, &[])?.amount())
+                .collect()
+        };
+        let of_nodes = values("messages between nodes");
+        let of_clients = values("client messages");
         let any = |counts: &[Option<u64>]| counts.iter().any(|it| *it > Some(0));
         // Omit this row if all messages involve clients, as in a lab with a single server.
         if !any(&of_clients) || any(&of_nodes) {
             let means = tr!("Messages between nodes, not counting clients.");
-            figures.push(key(numeric_row(tr!("Messages"), means, MetricUnit::Count, of_nodes)));
+            figures.push(key(numeric_row(tr!("Messages"), means, COUNT, of_nodes)));
         }
 
         if any(&of_clients) {
             let means = tr!("Messages to and from clients.");
-            figures.push(numeric_row(tr!("Client messages"), means, MetricUnit::Count, of_clients));
+            figures.push(numeric_row(tr!("Client messages"), means, COUNT, of_clients));
         }
 
         if self.has_leaders() {
             let of = |t: &Tally| t.leaderless.us();
             let means = tr!("Time during which no running node considered itself the leader.");
-            figures.push(key(counted(tr!("Without a leader"), means, MetricUnit::Time, of)));
+            figures.push(key(counted(tr!("Without a leader"), means, Unit::Time, of)));
 
             let means = tr!(
                 "The largest number of nodes that considered themselves the leader at the same time."
             );
             let of = |t: &Tally| u64::from(t.most_leaders);
-            figures.push(key(counted(tr!("Most leaders at once"), means, MetricUnit::Count, of)));
+            figures.push(key(counted(tr!("Most leaders at once"), means, COUNT, of)));
 
             let means =
                 tr!("Time during which two or more nodes considered themselves the leader.");
-            figures.push(counted(
-                tr!("Time with two or more leaders"),
-                means,
-                MetricUnit::Time,
-                |t| t.rivals.us(),
-            ));
+            figures.push(counted(tr!("Time with two or more leaders"), means, Unit::Time, |t| {
+                t.rivals.us()
+            }));
         }
 
         figures.extend(self.lost_writes_row(&scenes).map(key));
         let means = tr!("How long the system failed at its job.");
-        let failing = scenes.iter().map(|it| Some(it.observations.failures.duration(it.time).us()));
-        figures.push(key(numeric_row(tr!("Downtime"), means, MetricUnit::Time, failing.collect())));
+        figures.push(key(numeric_row(tr!("Downtime"), means, Unit::Time, values("downtime"))));
 
         let common = matches!(self.kind, Kind::Labs(_));
         let labs = self.sides().iter().map(|side| side.session.lab());
-        let metrics = labs
-            .zip(&scenes)
-            .flat_map(|(lab, scene)| scene.metrics.iter().map(move |it| (it, name_of(lab, it))));
+        let metrics = labs.zip(&scenes).flat_map(|(lab, scene)| {
+            scene.metrics.iter().map(move |it| (it, name_of(lab, it.name)))
+        });
 
         let mut own = lab_metric_rows(metrics, &scenes, common);
         // Without leaders, the key metrics are the downtime and the lab's own.
@@ -181,8 +180,7 @@ impl Runs {
 
         let first = self.sides()[0].session.lab();
         let goals = first
-            .goals
-            .iter()
+            .goals()
             .filter(|goal| self.sides().iter().any(|side| side.session.run().applies(goal.name)))
             .filter(|goal| self.sides().iter().all(|side| side.session.holds(goal.name).is_some()));
 
@@ -245,7 +243,7 @@ fn lab_metric_rows<'a>(
             let same = |other: &&Metric| (other.name, other.unit) == (metric.name, metric.unit);
             scene.metrics.iter().find(same).map(|metric| metric.value)
         };
-        let unit = if metric.unit == "µs" { MetricUnit::Time } else { MetricUnit::Count };
+        let unit = if metric.unit == "µs" { Unit::Time } else { COUNT };
 
         let values: Vec<Option<u64>> = scenes.iter().map(own).collect();
         if !common || values.iter().all(Option::is_some) {
@@ -255,7 +253,7 @@ fn lab_metric_rows<'a>(
     figures
 }
 
-fn numeric_row(name: &str, means: &str, unit: MetricUnit, values: Vec<Option<u64>>) -> Figure {
+fn numeric_row(name: &str, means: &str, unit: Unit, values: Vec<Option<u64>>) -> Figure {
     let first = values.first().copied().flatten();
     let cell = |(index, value): (usize, &Option<u64>)| FigureCell {
         text: value.map_or("—".to_string(), |value| format_value(value, unit)),
@@ -276,15 +274,15 @@ fn text_row(name: &str, means: &str, texts: Vec<String>) -> Figure {
     Figure { name: name.to_string(), means: means.to_string(), cells, differs, main: false }
 }
 
-pub(super) fn format_value(value: u64, unit: MetricUnit) -> String {
+pub(super) fn format_value(value: u64, unit: Unit) -> String {
     match unit {
-        MetricUnit::Count => value.to_string(),
-        MetricUnit::Time if value == 0 => "0 ms".to_string(),
-        MetricUnit::Time => format_span(Span(value)),
+        Unit::Time if value == 0 => "0 ms".to_string(),
+        Unit::Time => format_span(Span(value)),
+        _ => value.to_string(),
     }
 }
 
-fn format_signed_difference(first: u64, value: u64, unit: MetricUnit) -> String {
+fn format_signed_difference(first: u64, value: u64, unit: Unit) -> String {
     if first == value {
         return tr!("same").to_string();
     }
@@ -327,7 +325,7 @@ fn promise(lab: &Lab, invariant: &str) -> String {
 
 fn describe_last_fault(lab: &Lab, faults: &[Rc<FaultRecord>]) -> String {
     let Some(fault) = faults.last() else { return tr!("no fault" => "none").to_string() };
-    labelled(&fault_label(lab, &fault.what), translate(fault.stage().word()))
+    labelled(&fault_label(lab, &fault.name()), translate(fault.stage().word()))
 }
 
 fn describe_script_problems(side: &Side) -> String {

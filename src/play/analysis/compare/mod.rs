@@ -32,12 +32,12 @@ pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
 pub use playback::Move;
 pub use question::{Change, Question, QuestionSide};
 pub use request::{Request, story_for};
-pub use score::{Quantity, Score, ScoreRow};
+pub use score::{Score, ScoreRow};
 pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
 pub use undo::Reversal;
 pub use what_if::Skipped;
 
-use score::Baseline;
+use score::Baselines;
 use what_if::Rehearsal;
 
 /// Maximum number of runs in a comparison.
@@ -92,7 +92,7 @@ pub struct Runs {
     question: Option<Question>,
     /// The actions that a side could not take.
     skipped: Vec<Skipped>,
-    baseline: Option<Baseline>,
+    baseline: Option<Baselines>,
 }
 
 /// One run in a comparison.

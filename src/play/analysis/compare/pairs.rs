@@ -19,7 +19,7 @@ pub struct Pair {
     /// For each lab, the invariants that forbid losing an acknowledged write, or `None` if the lab has no writes.
     pub writes: [Option<&'static [&'static str]>; 2],
     /// Prepared scenarios. The first is the default.
-    pub stories: &'static [Story],
+    pub stories: &'static [PairScenario],
     /// The course's comparison table, with the measures that test each row. Empty if the course has none.
     pub table: &'static [Aspect],
     /// Citation for the table.
@@ -27,7 +27,7 @@ pub struct Pair {
 }
 
 /// A fault scenario that runs in both labs.
-pub struct Story {
+pub struct PairScenario {
     /// Identifier in links: `minority-cut`.
     pub id: &'static str,
     /// Display title.
@@ -47,14 +47,14 @@ pub struct Aspect {
     /// The course's assessment of each lab in this respect, such as "Fast".
     pub words: [&'static str; 2],
     /// The measures for this row. Empty if it cannot be measured.
-    pub measures: &'static [Measure],
+    pub measures: &'static [Criterion],
     /// Explanation shown when the measurements contradict the course's assessment.
     pub reason: &'static str,
 }
 
 /// Something that can be measured on runs of both labs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Measure {
+pub enum Criterion {
     /// Protocol complexity: the number of distinct rules fired and message kinds sent, over all runs of the table.
     Machinery,
     /// How many of five nodes can crash, one after another, while the rest still agree.
@@ -84,7 +84,7 @@ impl Pair {
     }
 
     /// Returns the scenario with this id.
-    pub fn story(&self, id: &str) -> Option<&'static Story> {
+    pub fn story(&self, id: &str) -> Option<&'static PairScenario> {
         self.stories.iter().find(|story| story.id == id)
     }
 }
@@ -115,7 +115,7 @@ static BULLY_RAFT: Pair = Pair {
         Some(&["linearizable", "leader-completeness", "state-machine-safety", "applied-stays"]),
     ],
     stories: &[
-        Story {
+        PairScenario {
             id: "leader-crash",
             title: msg!("The leader crashes"),
             shows: msg!(
@@ -125,7 +125,7 @@ static BULLY_RAFT: Pair = Pair {
             seed: 5,
             script: "2s crash n5\n5s stop\n",
         },
-        Story {
+        PairScenario {
             id: "minority-cut",
             title: msg!("Two of five are cut off"),
             shows: msg!(
@@ -135,7 +135,7 @@ static BULLY_RAFT: Pair = Pair {
             seed: 5,
             script: "2s partition n1 n2 | n3 n4 n5\n5s heal all\n8s stop\n",
         },
-        Story {
+        PairScenario {
             id: "leader-cut-off",
             title: msg!("The leader is cut off with one other node"),
             shows: msg!(
@@ -145,7 +145,7 @@ static BULLY_RAFT: Pair = Pair {
             seed: 5,
             script: "2s partition n1 n2 n3 | n4 n5\n5s heal all\n8s stop\n",
         },
-        Story {
+        PairScenario {
             id: "flapping-top-node",
             title: msg!("The highest node keeps restarting"),
             shows: msg!(
@@ -156,7 +156,7 @@ static BULLY_RAFT: Pair = Pair {
             script: "2s crash n5\n4s restart n5\n6s crash n5\n8s restart n5\n10s crash n5\n12s \
                      restart n5\n14s stop\n",
         },
-        Story {
+        PairScenario {
             id: "one-way-cut",
             title: msg!("A one-way cut"),
             shows: msg!(
@@ -166,7 +166,7 @@ static BULLY_RAFT: Pair = Pair {
             seed: 5,
             script: "2s cut n5 n1\n5s heal all\n8s stop\n",
         },
-        Story {
+        PairScenario {
             id: "majority-gone",
             title: msg!("Three of five crash"),
             shows: msg!(
@@ -181,29 +181,29 @@ static BULLY_RAFT: Pair = Pair {
         Aspect {
             name: msg!("Complexity"),
             words: [msg!("Simple"), msg!("Moderate")],
-            measures: &[Measure::Machinery],
+            measures: &[Criterion::Machinery],
             reason: "",
         },
         Aspect {
             name: msg!("Fault Tolerance"),
             words: [msg!("Basic"), msg!("Strong")],
-            measures: &[Measure::CrashesBorne],
+            measures: &[Criterion::CrashesBorne],
             reason: "",
         },
         Aspect {
             name: msg!("Consistency"),
             words: [msg!("Eventual"), msg!("Strong")],
-            measures: &[Measure::LeadersInCuts, Measure::WritesLost],
+            measures: &[Criterion::LeadersInCuts, Criterion::WritesLost],
             reason: "",
         },
         Aspect {
             name: msg!("Network Messages"),
             words: [msg!("High during election"), msg!("Moderate")],
             measures: &[
-                Measure::Messages { nodes: 3 },
-                Measure::Messages { nodes: 5 },
-                Measure::Messages { nodes: 7 },
-                Measure::Messages { nodes: 9 },
+                Criterion::Messages { nodes: 3 },
+                Criterion::Messages { nodes: 5 },
+                Criterion::Messages { nodes: 7 },
+                Criterion::Messages { nodes: 9 },
             ],
             reason: "",
         },
@@ -216,7 +216,7 @@ static BULLY_RAFT: Pair = Pair {
         Aspect {
             name: msg!("Recovery Time"),
             words: [msg!("Fast"), msg!("Moderate")],
-            measures: &[Measure::Recovery { alike: false }, Measure::Recovery { alike: true }],
+            measures: &[Criterion::Recovery { alike: false }, Criterion::Recovery { alike: true }],
             reason: msg!(
                 "A node in Bully waits for the answer of every higher node before it leads, and the crashed leader \
                      never answers. A candidate in Raft leads as soon as it has a majority of the votes. Shorter \
@@ -233,7 +233,7 @@ static SAGA_COMMIT: Pair = Pair {
     summary: msg!("The same transfer and the same faults, with and without locks."),
     writes: [None, None],
     stories: &[
-        Story {
+        PairScenario {
             id: "service-crash",
             title: msg!("The transfer service crashes"),
             shows: msg!(
@@ -243,7 +243,7 @@ static SAGA_COMMIT: Pair = Pair {
             seed: 1,
             script: "3450ms crash o1\n10s restart o1\n12s stop\n",
         },
-        Story {
+        PairScenario {
             id: "bank-refuses",
             title: msg!("Ben's bank refuses"),
             shows: msg!(

@@ -14,8 +14,8 @@ use faultline_rulebook::keyed::{Field, Heading};
 use faultline_sim::language::translate;
 use faultline_sim::{Input, tr};
 
-use super::Quantity;
 use crate::Session;
+use crate::analysis::measure::Measure;
 use crate::script::choose;
 use crate::story::Story;
 
@@ -30,7 +30,7 @@ pub struct Question {
     /// The side that the learner usually has, and the side that the question asks about.
     pub sides: Vec<QuestionSide>,
     /// The measures, each with the way in which the second side differs after [the case](Question::case).
-    pub measures: Vec<(Quantity, Option<Change>)>,
+    pub measures: Vec<(Measure, Option<Change>)>,
     /// The buttons, actions and waits after which the lab's tests check the measures.
     pub case: &'static str,
 }
@@ -58,9 +58,9 @@ pub struct QuestionSide {
 }
 
 impl Question {
-    /// Returns the questions of a session's lab.
-    pub fn all(session: &Session) -> Vec<Question> {
-        Story::parse_head(session.run().story(), session.lab()).unwrap_or_default().questions
+    /// Returns the questions of a lab.
+    pub fn all(lab: &Lab) -> Vec<Question> {
+        Story::parse_head(lab.story, lab).unwrap_or_default().questions
     }
 
     pub(crate) fn new(heading: Heading<'static>) -> Question {
@@ -68,12 +68,12 @@ impl Question {
     }
 
     pub(crate) fn read_field(&mut self, field: &Field<'static>, lab: &Lab) -> Result<(), String> {
-        let measure = |change| (Quantity::named(field.value), change);
+        let measure = |change| Measure::since_baseline(field.value, lab).map(|it| (it, change));
         match (field.key, field.qualifier) {
             ("side", settings) => self.sides.push(QuestionSide::parse(field.value, settings, lab)?),
-            ("more", "") => self.measures.push(measure(Some(Change::More))),
-            ("less", "") => self.measures.push(measure(Some(Change::Less))),
-            ("also", "") => self.measures.push(measure(None)),
+            ("more", "") => self.measures.push(measure(Some(Change::More))?),
+            ("less", "") => self.measures.push(measure(Some(Change::Less))?),
+            ("also", "") => self.measures.push(measure(None)?),
             ("design", "") => {
                 let lines = field.value.split_once(" | ").zip(self.sides.as_mut_array());
                 let ((one, other), [first, second]) =

@@ -16,7 +16,7 @@
 //! and an action that this side could not take.
 //! An unknown parameter produces a notice and stays in the URL.
 
-use crate::analysis::compare::pairs::{PAIRS, Pair, Story, find_pair};
+use crate::analysis::compare::pairs::{PAIRS, Pair, PairScenario, find_pair};
 use crate::explain::names::labels::keyword_label;
 use crate::script::{change_setup, choose, no_scenario, read_with, values};
 use crate::session::{KnownRun, PastActions};
@@ -135,7 +135,7 @@ impl Request {
 
         if let Some(id) = query_value(query, "question") {
             let session = Session::new(request.parts[0].script.setup.clone())?;
-            request.question = Question::all(&session).into_iter().find(|it| it.id == id);
+            request.question = Question::all(session.lab()).into_iter().find(|it| it.id == id);
             if request.kind == Kind::Runs {
                 request.kind = Kind::Setups;
             }
@@ -293,7 +293,7 @@ fn parse_skipped(text: &str) -> Option<Skipped> {
 }
 
 /// Returns the pair's scenario with this id, or its first scenario as a fallback.
-pub fn story_for(pair: &'static Pair, id: Option<&str>) -> &'static Story {
+pub fn story_for(pair: &'static Pair, id: Option<&str>) -> &'static PairScenario {
     id.and_then(|id| pair.story(id)).unwrap_or(&pair.stories[0])
 }
 

@@ -59,7 +59,7 @@ impl Request {
                 && own.describes(session)
                 && asked.applied_to(session.setup()).as_ref() == Ok(&request.parts[1].script.setup)
         };
-        request.question = Question::all(session).into_iter().find(is_asked);
+        request.question = Question::all(session.lab()).into_iter().find(is_asked);
         Ok(request)
     }
 

@@ -104,7 +104,7 @@ impl OrderSearch {
     fn remarks(&self) -> Vec<String> {
         let Scope { goal, rounds_label, omissions, .. } = self.scope;
         let Bounds { rounds, crashes, .. } = self.bounds;
-        let definition = self.setup.lab().goals.iter().find(|it| it.name == goal);
+        let definition = self.setup.lab().goal(goal);
         let property = definition.map_or(goal, |it| translate(it.means));
         vec![
             tr!("The search looks for a run in which this is false: “{property}”"),

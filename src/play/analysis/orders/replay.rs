@@ -43,7 +43,7 @@ impl FailingOrder {
         }
 
         let with_names = |text: &String| setup.lab().with_node_names(text);
-        let harm = outcome.run.outline().damage.as_ref().map(with_names);
+        let harm = outcome.run.requests().damage().map(|it| with_names(&it.to_string()));
         Ok(FailingOrder { script, steps: steps.iter().map(with_names).collect(), harm })
     }
 }

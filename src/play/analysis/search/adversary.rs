@@ -185,7 +185,7 @@ impl Adversary {
             ActionKind::SlowDisk => Input::SlowDisk(id, self.toggle_slowdown(node.slow_disk)),
             ActionKind::Command => {
                 // Favour the leader, because other nodes only forward or reject commands.
-                let first = self.lab.selectors.first().and_then(|first| run.find(first.name));
+                let first = self.lab.selectors().next().and_then(|first| run.selected(first));
                 let recipient = first.filter(|_| self.random_below(2) == 0).unwrap_or(id);
                 let words = self.random_command_or_fault(self.lab.commands, scene)?;
                 self.plan_follow_up(recipient, scene);

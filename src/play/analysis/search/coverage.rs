@@ -52,10 +52,7 @@ impl Coverage {
         let count = self.notable_step_counts.entry(rules).or_default();
         *count += 1;
         let previous = self.previous_rules.insert(node, rules);
-        let goals = lab
-            .goals
-            .iter()
-            .fold(0u64, |bits, goal| bits << 1 | u64::from(run.holds(goal.name) == Some(true)));
+        let goals = lab.goals().fold(0u64, |bits, goal| bits << 1 | u64::from(run.is_met(goal)));
 
         let point = TracePoint { action_count, time: run.now(), node };
         for feature in [

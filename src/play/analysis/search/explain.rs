@@ -2,6 +2,7 @@
 
 use faultline_kit::words::{capitalized, format_list, without_full_stop};
 use faultline_kit::{Lab, LabelKey, Run};
+use faultline_sim::faults::SystemError;
 use faultline_sim::language::{self, translate};
 use faultline_sim::{Cause, Input, Latency, Ppm, Span, Step, Time, msg, tr, trn};
 
@@ -10,7 +11,6 @@ use super::shrink::FailingTrace;
 use crate::Rhythm;
 use crate::explain::headline::CheckedHeadline;
 use crate::explain::names::labels;
-use crate::explain::names::words::violated_invariant;
 use crate::session::Segment;
 
 /// Maximum number of action kinds that the explanation lists. If there are more kinds, the explanation gives only the
@@ -224,16 +224,20 @@ fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab
         .filter(|outcome| !outcome.is_empty());
     match (
         outcome,
-        objective.target(lab).violation(run).map(|violation| without_full_stop(&violation.why)),
+        objective
+            .target(lab)
+            .violation(run)
+            .map(|violation| without_full_stop(&violation.why.to_string()).to_string()),
     ) {
         (Some(outcome), Some(facts)) => return tr!("{outcome} ({facts})"),
-        (Some(clause), None) | (None, Some(clause)) => return clause.into(),
+        (Some(clause), None) => return clause.into(),
+        (None, Some(clause)) => return clause,
         (None, None) => {}
     }
 
     // Ignore any incidental invariant violation, since it is not the target.
     let mut scene = run.scene();
-    scene.error = scene.error.clone().filter(|error| violated_invariant(&scene, error).is_none());
+    scene.error.take_if(|it| matches!(it, SystemError::Violated(_)));
     scene.violations.clear();
 
     let text = CheckedHeadline::of(lab, run, &scene).sentence.text;

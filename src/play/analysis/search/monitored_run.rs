@@ -187,8 +187,8 @@ impl<'a> MonitoredRun<'a> {
             Target::Invariants | Target::Invariant(_) => return,
             _ if self.must_outlast_faults && !self.pending_repairs.is_empty() => false,
             Target::Users => run.service().failed,
-            Target::Goal(name) => run.holds(name) == Some(false),
-            Target::Not(name) => run.holds(name) == Some(true),
+            Target::Goal(goal) => !run.is_met(goal),
+            Target::Not(goal) => run.is_met(goal),
         };
 
         let here = (run.next_step().saturating_sub(1), run.now());

@@ -75,7 +75,7 @@ impl Tactic {
     ) -> Option<AttackMove> {
         let lab = monitored.trace.setup.lab();
         let any = pick_random(rng, &scene.nodes)?;
-        let leader = lab.selectors.first().and_then(|selector| monitored.run.find(selector.name));
+        let leader = lab.selectors().next().and_then(|selector| monitored.run.selected(selector));
         let node = random_one_of(
             rng,
             [monitored.last_notable_node, monitored.last_notable_node, leader, None],

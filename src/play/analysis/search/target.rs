@@ -5,7 +5,7 @@ use std::fmt;
 use crate::script::suggest::nearest_match;
 use faultline_kit::{Definition, Lab, Run, Setup};
 use faultline_sim::language::translate;
-use faultline_sim::{Span, Time, Violation, tr};
+use faultline_sim::{Reading, Span, Time, Violation, tr};
 
 /// Default time for which a goal must be missed, or users must go unserved, before this counts as a failure.
 pub const DEFAULT_FAILURE_DURATION: Span = Span::from_secs(5);
@@ -20,10 +20,10 @@ pub enum Target {
     /// The service. It is broken if users go unserved for the required time.
     Users,
     /// A goal of the lab. It is broken if it is missed for the required time.
-    Goal(&'static str),
+    Goal(&'static Reading),
     /// The negation of a goal that describes a bad state, such as two leaders. This target is broken if that state lasts
     /// for the required time.
-    Not(&'static str),
+    Not(&'static Reading),
 }
 
 /// Duration of the fault-free run that determines which goals normally hold.
@@ -55,13 +55,14 @@ impl Target {
             _ => {}
         }
 
+        let goal = |name: &str| lab.goals().find(|it| it.name.eq_ignore_ascii_case(name));
         if let Some(name) = named(lab.invariants, &plain) {
             return Ok(Target::Invariant(name));
         }
-        if let Some(name) = named(lab.goals, &plain) {
+        if let Some(name) = goal(&plain) {
             return Ok(Target::Goal(name));
         }
-        if let Some(name) = plain.strip_prefix("not-").and_then(|name| named(lab.goals, name)) {
+        if let Some(name) = plain.strip_prefix("not-").and_then(goal) {
             return Ok(Target::Not(name));
         }
 
@@ -71,7 +72,7 @@ impl Target {
         let all: Vec<&str> = [INVARIANTS_KEYWORD, USERS_KEYWORD]
             .into_iter()
             .chain(names(lab.invariants))
-            .chain(names(lab.goals))
+            .chain(lab.goals().map(|it| it.name))
             .collect();
 
         let meant = nearest_match(&plain, all.iter().copied());
@@ -98,7 +99,12 @@ impl Target {
 
         match breaks[..] {
             [] => Target::Users,
-            [goal, ..] if !breaks.iter().any(|name| is_invariant(name)) => Target::Goal(goal),
+            [name, ..]
+                if !breaks.iter().any(|it| is_invariant(it))
+                    && let Some(goal) = lab.goal(name) =>
+            {
+                Target::Goal(goal)
+            }
             [..] => Target::Invariants,
         }
     }
@@ -115,14 +121,11 @@ impl Target {
         }
 
         let lab = setup.lab();
-        let goal = |definition: &Definition| match run.holds(definition.name) {
-            Some(true) => Target::Goal(definition.name),
-            Some(false) | None => Target::Not(definition.name),
-        };
+        let goal = |goal| if run.is_met(goal) { Target::Goal(goal) } else { Target::Not(goal) };
         let mut offered = vec![Target::Users, Target::Invariants];
         let applies = |definition: &&Definition| run.applies(definition.name);
 
-        offered.extend(lab.goals.iter().filter(applies).map(goal));
+        offered.extend(lab.goals().filter(|it| run.applies(it.name)).map(goal));
         offered.extend(
             lab.invariants
                 .iter()
@@ -157,11 +160,11 @@ impl Target {
             Target::Invariant(name) => {
                 tr!("This is violated: “{property}”", property = means(lab.invariants, name))
             }
-            Target::Goal(name) => {
-                tr!("This stays false for {lasts}: “{property}”", property = means(lab.goals, name))
+            Target::Goal(goal) => {
+                tr!("This stays false for {lasts}: “{property}”", property = translate(goal.means))
             }
-            Target::Not(name) => {
-                tr!("This stays true for {lasts}: “{property}”", property = means(lab.goals, name))
+            Target::Not(goal) => {
+                tr!("This stays true for {lasts}: “{property}”", property = translate(goal.means))
             }
         }
     }
@@ -196,8 +199,9 @@ impl fmt::Display for Target {
         match self {
             Target::Invariants => f.write_str(INVARIANTS_KEYWORD),
             Target::Users => f.write_str(USERS_KEYWORD),
-            Target::Invariant(name) | Target::Goal(name) => f.write_str(name),
-            Target::Not(name) => write!(f, "not {name}"),
+            Target::Invariant(name) => f.write_str(name),
+            Target::Goal(goal) => f.write_str(goal.name),
+            Target::Not(goal) => write!(f, "not {}", goal.name),
         }
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_kit::Run;
+use faultline_kit::design::Designer;
 use faultline_sim::tracing::{SpanEvent, SpanId, SpanKind, SpanOutcome, TraceId};
 use faultline_sim::{NodeId, Span, Time};
 
@@ -81,8 +82,10 @@ pub struct TraceLog {
 
 impl TraceLog {
     /// Records the spans of the step that `run` has just taken.
-    pub fn observe(&mut self, run: &dyn Run) {
-        run.report_spans(&mut |node, event| self.record(run.now(), node, event, &mut |_| {}));
+    pub fn observe(&mut self, run: &dyn Run, designer: &Designer) {
+        (designer.report_spans)(run, &mut |node, event| {
+            self.record(run.now(), node, event, &mut |_| {})
+        });
     }
 
     /// Returns the traces in the order in which they began.

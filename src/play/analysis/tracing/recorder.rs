@@ -160,9 +160,11 @@ impl Recorder {
                 None => self.run.skip(),
             };
 
-            if has_stepped {
+            if has_stepped && let Some(designer) = self.setup.lab().designer {
                 let now = self.run.now();
-                self.run.report_spans(&mut |node, event| self.recording.record(now, node, event));
+                (designer.report_spans)(&*self.run, &mut |node, event| {
+                    self.recording.record(now, node, event)
+                });
             }
         }
         false

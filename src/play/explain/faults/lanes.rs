@@ -2,12 +2,12 @@
 
 use faultline_kit::Lab;
 use faultline_kit::words::without_full_stop;
-use faultline_sim::faults::{FaultStage, Harm, Period, Periods};
+use faultline_sim::faults::{FaultStage, Harm, Period, Periods, SystemError};
 use faultline_sim::{Outcome, Phrase, Scene, SharedSort, StepIndex, Time, tr, trn};
 
 use crate::explain::faults::Fault;
 use crate::explain::names::labels::{keyword_in_words, note_with_names};
-use crate::explain::names::words::{format_clock, format_span, violated_invariant};
+use crate::explain::names::words::{format_clock, format_span};
 use crate::explain::narrate::capitalized_unless_name;
 use crate::explain::walk::harm_sentence;
 
@@ -70,15 +70,15 @@ pub enum Subject<'a> {
     /// A fault, from its action to its repair.
     Fault(&'a Fault),
     /// Incorrect state that the lab reports.
-    Error(&'a Phrase),
+    Error(&'a SystemError),
     /// A failure, with its first harm.
     Failure(&'a Harm),
     /// Damage that outlasts a failure.
-    Damage(&'a str),
+    Damage(&'a Phrase),
     /// A correct suspicion.
-    Detection(&'a str),
+    Detection(&'a Phrase),
     /// A wrong suspicion.
-    FalseAlarm(&'a str),
+    FalseAlarm(&'a Phrase),
     /// The end of a failure.
     Recovery,
 }
@@ -152,9 +152,9 @@ impl<'a> Lanes<'a> {
         let seen = &self.scene.observations;
         entries.extend(entries_of(&seen.errors, Subject::Error));
         entries.extend(entries_of(&seen.failures, Subject::Failure));
-        entries.extend(entries_of(&seen.damage, |it| Subject::Damage(it)));
-        entries.extend(entries_of(&seen.detections, |it| Subject::Detection(it)));
-        entries.extend(entries_of(&seen.false_alarms, |it| Subject::FalseAlarm(it)));
+        entries.extend(entries_of(&seen.damage, Subject::Damage));
+        entries.extend(entries_of(&seen.detections, Subject::Detection));
+        entries.extend(entries_of(&seen.false_alarms, Subject::FalseAlarm));
 
         let recovery = |start| Entry {
             subject: Subject::Recovery,
@@ -211,7 +211,7 @@ impl<'a> Lanes<'a> {
                 vec![trn!(count, "{count} failure", "{count} failures")]
             }
             Subject::Fault(fault) => vec![fault.description(self.lab)],
-            Subject::Error(phrase) => vec![self.error_label(phrase)],
+            Subject::Error(error) => vec![self.error_label(error)],
             Subject::Failure(_) if entry.end.unwrap_or(self.scene.time) == entry.start => {
                 vec![Lane::Failure.title().into()]
             }
@@ -237,7 +237,7 @@ impl<'a> Lanes<'a> {
     pub fn description(&self, entry: &Entry<'_>) -> String {
         match entry.subject {
             Subject::Fault(fault) => fault.sentences(self.lab),
-            Subject::Error(phrase) => tr!("{clause}.", clause = self.error_label(phrase)),
+            Subject::Error(error) => tr!("{clause}.", clause = self.error_label(error)),
             Subject::Failure(harm) => harm_sentence(self.lab, self.scene, harm).sentence.text,
             Subject::Damage(note) => tr!("Lasting damage: {note}.", note = self.note(note)),
             Subject::Detection(note) => tr!("Detected: {note}.", note = self.note(note)),
@@ -267,15 +267,19 @@ impl<'a> Lanes<'a> {
         }
     }
 
-    fn error_label(&self, phrase: &Phrase) -> String {
-        let note = phrase.to_string();
-        match violated_invariant(self.scene, &note).map(keyword_in_words) {
-            Some(invariant) => tr!("The promise “{invariant}” was broken"),
-            None => capitalized_unless_name(&self.note(&note)),
+    fn error_label(&self, error: &SystemError) -> String {
+        match error {
+            SystemError::Violated(broken) => {
+                tr!(
+                    "The promise “{invariant}” was broken",
+                    invariant = keyword_in_words(broken.invariant)
+                )
+            }
+            _ => capitalized_unless_name(&self.note(&error.phrase())),
         }
     }
 
-    fn note(&self, note: &str) -> String {
+    fn note(&self, note: &Phrase) -> String {
         without_full_stop(&note_with_names(self.lab, note)).to_string()
     }
 }

@@ -108,7 +108,7 @@ impl Fault {
             ended: record.ended,
             records: vec![record.id],
             aggravates: false,
-            source: Source::Setup(record.what.clone()),
+            source: Source::Setup(record.name()),
         }
     }
 

@@ -23,8 +23,8 @@ pub fn describe(fault: &FaultRecord) -> String {
     let last = reached.filter(|(index, it)| later(*index).all(|stage| stage != it.stage));
     let stages: Vec<&str> = last.map(|(_, it)| it.stage.word()).collect();
     if stages.is_empty() {
-        format!("{}: no effect yet", fault.what)
+        format!("{}: no effect yet", fault.name())
     } else {
-        format!("{}: {}", fault.what, stages.join(", "))
+        format!("{}: {}", fault.name(), stages.join(", "))
     }
 }

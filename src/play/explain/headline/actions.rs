@@ -16,7 +16,7 @@ pub fn suggested_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
     let mut acts = if !scene.stage.acts.is_empty() {
         scene.stage.acts.clone()
     } else if super::leader::has_leaders(lab) {
-        leader_actions(scene)
+        leader_actions(lab, scene)
     } else {
         Vec::new()
     };
@@ -65,16 +65,18 @@ fn repair_of(fault: &Input) -> Option<Input> {
 
 /// Returns an action that kills the leader (or a candidate, if there is no leader), followed by actions that heal the
 /// network and restart or resume stopped nodes.
-fn leader_actions(scene: &Scene) -> Vec<SuggestedAction> {
+fn leader_actions(lab: &Lab, scene: &Scene) -> Vec<SuggestedAction> {
     let is_candidate =
         |node: &&SceneNode| node.condition == Condition::Up && node.view.look == Look::Candidate;
-    let leader = super::leader(scene).map(|id| (id, tr!("Kill {leader}, the leader", leader = id)));
+    let kill = |node| SuggestedAction::new(tr!("Kill {node}"), vec![Input::Crash(node)]);
+    let leader = super::leader(scene).map(|leader| SuggestedAction {
+        label: tr!("Kill {leader}, the leader"),
+        short_label: Some(input_label(lab, &Input::Crash(leader))),
+        ..kill(leader)
+    });
 
     // A leader without a quorum also looks like a candidate, so this label names no role.
-    let candidate =
-        scene.nodes.iter().find(is_candidate).map(|it| (it.id, tr!("Kill {node}", node = it.id)));
-    let kill =
-        leader.or(candidate).map(|(id, label)| SuggestedAction::new(label, vec![Input::Crash(id)]));
+    let kill = leader.or_else(|| scene.nodes.iter().find(is_candidate).map(|it| kill(it.id)));
     let is_cut = scene.links.iter().any(|link| link.cut);
     let heal = is_cut.then(|| SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]));
 

@@ -2,7 +2,7 @@
 
 use faultline_kit::Lab;
 use faultline_kit::words::without_full_stop;
-use faultline_sim::faults::NOT_SERVED;
+use faultline_sim::faults::SystemError;
 use faultline_sim::language::translate;
 use faultline_sim::{
     Claim, Condition, Input, NodeId, Scene, Span, Time, UserCount, Violation, claim,
@@ -10,7 +10,6 @@ use faultline_sim::{
 
 use super::user_noun;
 use crate::explain::actions::tell_inputs;
-use crate::explain::names::words::violated_invariant;
 
 /// How long an invariant violation stays in the headline.
 const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
@@ -33,14 +32,12 @@ pub(super) fn service(scene: &Scene, count: &UserCount) -> Claim {
 
 /// Returns the claims about the only present fault, the error, the damage and a recent violation.
 pub(super) fn claims(lab: &Lab, scene: &Scene) -> impl Iterator<Item = Claim> {
-    let error = scene
-        .error
-        .as_deref()
-        .filter(|it| *it != NOT_SERVED && violated_invariant(scene, it).is_none());
-    let damage = scene.damage.as_deref().map(|damage| claim!(damage, damage));
-    [only_fault(lab, scene), error.map(|error| claim!(error, error)), damage, violation(lab, scene)]
-        .into_iter()
-        .flatten()
+    let error = match &scene.error {
+        Some(SystemError::Described(error)) => Some(claim!(error, error)),
+        Some(SystemError::Violated(_) | SystemError::NotServed) | None => None,
+    };
+    let damage = scene.damage.as_ref().map(|damage| claim!(damage, damage));
+    [only_fault(lab, scene), error, damage, violation(lab, scene)].into_iter().flatten()
 }
 
 /// Names the present faults, if they were all injected at one time.
@@ -108,5 +105,5 @@ pub(super) fn broken_promise(lab: &Lab, violation: &Violation) -> Option<Claim> 
     let invariant = violation.invariant;
     let definition = lab.invariants.iter().find(|it| it.name == invariant)?;
     let promise = without_full_stop(translate(definition.means)).replace('`', "");
-    Some(claim!(violation, invariant, promise, why = without_full_stop(&violation.why)))
+    Some(claim!(violation, invariant, promise, why = without_full_stop(&violation.why.to_string())))
 }

@@ -23,7 +23,7 @@ pub fn leader(scene: &Scene) -> Option<NodeId> {
 
 /// Returns whether the lab's nodes elect a leader.
 pub(crate) fn has_leaders(lab: &Lab) -> bool {
-    lab.selectors.iter().any(|selector| selector.name == "leader")
+    lab.selector("leader").is_some()
 }
 
 /// Returns the node's current term or epoch, if the lab has terms.

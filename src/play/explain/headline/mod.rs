@@ -22,7 +22,8 @@ mod pacer;
 
 use std::rc::Rc;
 
-use faultline_kit::headline::{Entry, Facts, Harm, HeadlineFile, Sentence};
+use faultline_kit::condition::Facts;
+use faultline_kit::headline::{Entry, Harm, HeadlineFile, Sentence};
 use faultline_kit::{Lab, Run};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::Priority;
@@ -93,7 +94,7 @@ impl CheckedHeadline {
         violation: &Violation,
     ) -> Option<CheckedHeadline> {
         let claim = general::broken_promise(lab, violation)?;
-        let general = HeadlineFile::cached(GENERAL_HEADLINES);
+        let general = HeadlineFile::cached(GENERAL_HEADLINES, lab.readings);
         Some(in_words(lab, scene, general.entry(claim.id)?, &claim))
     }
 
@@ -234,7 +235,8 @@ impl CheckedHeadline {
 /// false claim, with the reason.
 pub fn false_claims(lab: &Lab, run: &dyn Run, scene: &Scene) -> Vec<(&'static str, String)> {
     let facts = Facts::new(run, scene);
-    let [general, own] = [GENERAL_HEADLINES, run.headlines()].map(HeadlineFile::cached);
+    let [general, own] =
+        [GENERAL_HEADLINES, lab.headlines].map(|text| HeadlineFile::cached(text, lab.readings));
     let service = general::service(scene, &run.user_count());
     let general_claims = general::claims(lab, scene).chain([service]).map(|it| (&general, it));
     let claims = general_claims.chain(run.claims().into_iter().map(|it| (&own, it)));
@@ -265,7 +267,7 @@ fn true_claims(
     scene: &Scene,
     say: &dyn Fn(&Entry, &Claim) -> CheckedHeadline,
 ) -> Vec<CheckedHeadline> {
-    let general = HeadlineFile::cached(GENERAL_HEADLINES);
+    let general = HeadlineFile::cached(GENERAL_HEADLINES, lab.readings);
     let entry_of = |claim: &Claim| general.entry(claim.id).expect("headlines.txt has it");
     let count = run.user_count();
     let service = general::service(scene, &count);
@@ -284,7 +286,7 @@ fn true_claims(
     let mut all = vec![service.clone()];
     all.extend(general::claims(lab, scene).map(|it| completed(entry_of(&it), &it)));
 
-    let file = HeadlineFile::cached(run.headlines());
+    let file = HeadlineFile::cached(lab.headlines, lab.readings);
     let facts = Facts::new(run, scene);
     all.extend(run.claims().iter().filter_map(|claim| {
         let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;

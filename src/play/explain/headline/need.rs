@@ -3,7 +3,7 @@
 
 use faultline_sim::faults::ServiceNote;
 use faultline_sim::language::translate;
-use faultline_sim::{Outcome, Scene, Service, msg};
+use faultline_sim::{Outcome, Phrase, Scene, Service, msg};
 
 const NO_FAILURE: &str = msg!("there is no failure at the moment");
 pub(super) const UNDECIDED: &str = msg!("the outcome is not known yet");
@@ -27,7 +27,7 @@ pub(crate) fn state_without_requests(scene: &Scene) -> Option<&'static str> {
 pub(crate) fn note_without_requests(note: &ServiceNote) -> Option<String> {
     let failure = note.service()?.unmet_need?;
     Some(match note {
-        ServiceNote::Recovered { .. } => note.describe(translate(WORKS_AGAIN).into()),
+        ServiceNote::Recovered { .. } => note.describe(Phrase::key(WORKS_AGAIN)).to_string(),
         ServiceNote::Failed {
             after: None | Some(Outcome::Correct | Outcome::Degraded), ..
         } => translate(failure).into(),

@@ -152,7 +152,7 @@ fn only_names_fault(headline: &CheckedHeadline) -> bool {
     !headline.is_from_lab
         && !headline.is_service_sentence
         && headline.priority < Priority::Wrong
-        && HeadlineFile::cached(GENERAL_HEADLINES).entry(headline.id).is_some()
+        && HeadlineFile::cached(GENERAL_HEADLINES, &[]).entry(headline.id).is_some()
 }
 
 #[cfg(test)]

@@ -188,8 +188,8 @@ fn cut_label(lab: &Lab, one: NodeId, other: NodeId) -> String {
 }
 
 /// Replaces the node ids in a phrase that does not begin a sentence: "the database is down" for "d1 is down".
-pub fn note_with_names(lab: &Lab, note: &str) -> String {
-    lab.with_node_names(&format!(" {}", translate(note))).split_off(1)
+pub fn note_with_names(lab: &Lab, note: &impl std::fmt::Display) -> String {
+    lab.with_node_names(&format!(" {}", translate(&note.to_string()))).split_off(1)
 }
 
 /// Replaces each quoted parameter id in a message with the label that the page shows for it.
@@ -238,6 +238,11 @@ pub fn has_name(lab: &Lab, node: NodeId) -> bool {
 
 /// Labels of the commands, faults and settings that many labs have.
 const COMMON_LABELS: &[(LabelKey, &str)] = &[
+    (LabelKey::Metric("requests wrong"), msg!("wrong results")),
+    (LabelKey::Metric("false suspicions"), msg!("false alarms")),
+    (LabelKey::Metric("time to notice"), msg!("from fault to detection")),
+    (LabelKey::Metric("messages between nodes"), msg!("messages")),
+    (LabelKey::Metric("leaderless"), msg!("time without a leader")),
     (LabelKey::Metric("reads that went back"), msg!("non-monotonic reads")),
     (LabelKey::Metric("done twice or not at all"), msg!("duplicated or lost tasks")),
     (LabelKey::Metric("most threads taken"), msg!("peak busy threads")),
@@ -348,7 +353,7 @@ pub fn choice_label(lab: &Lab, param: &Param, word: &str) -> String {
 /// Returns the label of a fault as the fault-to-failure chain displays it: "n4 crashed" for `crash n4`.
 pub(crate) fn fault_label(lab: &Lab, text: &str) -> String {
     let Some(action) = ActionWords::parse(text).filter(|it| !it.arguments.is_empty()) else {
-        return note_with_names(lab, text);
+        return note_with_names(lab, &text);
     };
 
     let node = action.arguments_from(0);
@@ -419,11 +424,11 @@ pub fn speed_label(per_second: Span) -> String {
 /// Returns metrics with their labels in place of their names. Labels are separate from names because scripts and
 /// exports use the names, which therefore must not change.
 pub fn metrics(lab: &Lab, metrics: &[Metric]) -> Vec<Metric> {
-    metrics.iter().map(|it| Metric { name: metric_label(lab, it), ..*it }).collect()
+    metrics.iter().map(|it| Metric { name: reading_label(lab, it.name), ..*it }).collect()
 }
 
-pub(crate) fn metric_label(lab: &Lab, metric: &Metric) -> &'static str {
-    find_label(lab, LabelKey::Metric(metric.name)).unwrap_or(metric.name)
+pub(crate) fn reading_label(lab: &Lab, name: &'static str) -> &'static str {
+    find_label(lab, LabelKey::Metric(name)).unwrap_or(name)
 }
 
 /// Returns a keyword in translated words: `vote not saved` for `vote-not-saved`.

@@ -2,9 +2,10 @@
 
 use faultline_kit::Lab;
 
-use super::names::{find_definition, parse_node_id, parse_party};
+use super::names::{parse_node_id, parse_party};
 use super::words::{end_column, error_at_column, join_words, reject_extra_words};
 use crate::script::action::{ParseResult, Word, locate_error_at_word};
+use crate::script::comparison::Comparison;
 use crate::script::message_pattern::MessagePattern;
 use crate::script::{Condition, VERDICTS, VerdictCondition, clean, comparison, normalize, suggest};
 
@@ -97,11 +98,17 @@ fn parse_simple_condition(
         },
         "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(Condition::Sent),
         _ => parse_declared_condition(words, lab).or_else(|error| {
-            // Metrics and fields are known only in a run. A loosely typed line is normalized first.
             let text = join_words(words);
-            let is_comparison = match find_definition(lab.all_selectors(), first.text) {
+            if Comparison::of_reading(&text, lab).is_ok_and(|it| it.has_free_text()) {
+                return Ok(Condition::Comparison(None, text));
+            }
+
+            // Fields are known only in a run. A loosely typed line is normalized first.
+            let is_comparison = match lab.selector(first.text) {
                 Some(_) => words[1].text.chars().take(2).all(char::is_alphabetic),
-                None => comparison::is_quantity(&text),
+                None => {
+                    comparison::is_quantity(&text) || Comparison::of_reading(&text, lab).is_ok()
+                }
             };
 
             if is_comparison && text == join_words(&normalize::normalize_condition(words).words()) {
@@ -116,13 +123,13 @@ fn parse_simple_condition(
 /// Parses a condition that begins with a selector, a goal, a verdict, an invariant or a node.
 fn parse_declared_condition(words: &[Word<'_>], lab: &'static Lab) -> ParseResult<Condition> {
     let name = words[0].text;
-    if let Some(selector) = find_definition(lab.all_selectors(), name) {
+    if let Some(selector) = lab.selector(name) {
         reject_extra_words(words, 2)?;
         let node = words.get(1).map(|it| locate_error_at_word(*it, parse_node_id(lab, it.text)));
         return Ok(Condition::Role(selector, node.transpose()?));
     }
 
-    if let Some(goal) = find_definition(lab.goals.iter(), name) {
+    if let Some(goal) = lab.goal(name) {
         return reject_extra_words(words, 1).map(|()| Condition::Goal(goal));
     }
     if let Some(verdict) = VerdictCondition::read(words)? {
@@ -130,8 +137,8 @@ fn parse_declared_condition(words: &[Word<'_>], lab: &'static Lab) -> ParseResul
     }
 
     match (parse_node_id(lab, name), &words[1..]) {
-        (_, []) if let Some(it) = find_definition(lab.invariants.iter(), name) => {
-            Ok(Condition::Invariant(it))
+        (_, []) if let Some(it) = lab.invariants.iter().find(|it| it.name == name) => {
+            Ok(Condition::Invariant(it.name))
         }
         // A final full stop is punctuation, not part of the field's value.
         (Ok(node), rest @ [_, ..]) => Ok(Condition::Comparison(
@@ -150,12 +157,8 @@ fn parse_declared_condition(words: &[Word<'_>], lab: &'static Lab) -> ParseResul
 fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
     let verdicts = || VERDICTS.iter().filter(|definition| !definition.name.contains(' '));
     let definitions = || {
-        lab.goals
-            .iter()
-            .chain(lab.all_selectors())
-            .chain(verdicts())
-            .chain(lab.invariants)
-            .map(|definition| definition.name)
+        let readings = lab.goals().chain(lab.all_selectors()).map(|it| it.name);
+        readings.chain(verdicts().chain(lab.invariants).map(|it| it.name))
     };
 
     let typed = join_words(words);
@@ -179,9 +182,8 @@ fn unknown_condition_error(words: &[Word<'_>], lab: &Lab) -> String {
 fn list_conditions(lab: &Lab) -> String {
     let mut names = vec!["`sent KIND FROM TO`".to_string()];
     names.extend(lab.all_selectors().map(|definition| format!("`{}`", definition.name)));
-    names.extend(
-        lab.goals.iter().chain(lab.invariants).map(|definition| format!("`{}`", definition.name)),
-    );
+    names.extend(lab.goals().map(|goal| format!("`{}`", goal.name)));
+    names.extend(lab.invariants.iter().map(|definition| format!("`{}`", definition.name)));
     format!(
         "{}, a node's field, a metric with a number, or a verdict such as `failure`",
         names.join(", ")

@@ -1,17 +1,10 @@
 //! Checks the names in a script against its lab's declarations.
 
-use faultline_kit::{Definition, Lab, LabelKey, check_live_param};
+use faultline_kit::{Lab, LabelKey, check_live_param};
 use faultline_sim::{Latency, LinkSettings, MsgId, NodeId, Span};
 
 use crate::script::action::Names;
 use crate::script::{Party, suggest, values};
-
-pub(super) fn find_definition(
-    mut definitions: impl Iterator<Item = &'static Definition>,
-    name: &str,
-) -> Option<&'static str> {
-    definitions.find(|known| known.name == name).map(|definition| definition.name)
-}
 
 /// Parses a node in canonical syntax: a name if the lab's program declares the nodes, or else an id such as `n1`.
 pub fn parse_node_id(lab: &Lab, word: &str) -> Result<NodeId, String> {
@@ -27,7 +20,7 @@ pub fn parse_node_id(lab: &Lab, word: &str) -> Result<NodeId, String> {
 
 /// Parses a selector or a node.
 pub(crate) fn parse_party(word: &str, lab: &Lab) -> Result<Party, String> {
-    let selector = find_definition(lab.all_selectors(), word);
+    let selector = lab.selector(word);
     selector.map_or_else(
         || parse_node_with_suggestions(lab, word).map(Party::Node),
         |it| Ok(Party::Selector(it)),
@@ -76,7 +69,7 @@ pub(super) struct StaticNames {
 
 impl Names for StaticNames {
     fn node(&self, word: &str) -> Result<NodeId, String> {
-        match find_definition(self.lab.all_selectors(), word) {
+        match self.lab.selector(word) {
             Some(_) => Ok(NodeId::new('z', u8::MAX)),
             None => parse_node_with_suggestions(self.lab, word),
         }

@@ -408,24 +408,28 @@ impl ScriptRunner {
                     run,
                 ))
             }
-            Action::Input(template) => match resolve_action(template, it, run) {
-                Ok((input, others)) => {
-                    let firing =
-                        |id| PendingFiring { line: index, message: Some(Subject::OneOfAll(id)) };
-                    self.state.pending_firings.extend(others.into_iter().map(firing));
-                    ScriptEffect::Input { line: index, input }
+            Action::Input(template) => {
+                match resolve_action(template, it, run, script.setup.lab()) {
+                    Ok((input, others)) => {
+                        let firing = |id| PendingFiring {
+                            line: index,
+                            message: Some(Subject::OneOfAll(id)),
+                        };
+                        self.state.pending_firings.extend(others.into_iter().map(firing));
+                        ScriptEffect::Input { line: index, input }
+                    }
+                    Err(why) => {
+                        self.evaluate_next_condition(run);
+                        let message = tr!("`{template}` cannot be applied now: {why}");
+                        ScriptEffect::Problem(problem_at_position(
+                            ProblemKind::Refused,
+                            *number,
+                            message,
+                            run,
+                        ))
+                    }
                 }
-                Err(why) => {
-                    self.evaluate_next_condition(run);
-                    let message = tr!("`{template}` cannot be applied now: {why}");
-                    ScriptEffect::Problem(problem_at_position(
-                        ProblemKind::Refused,
-                        *number,
-                        message,
-                        run,
-                    ))
-                }
-            },
+            }
         }
     }
 

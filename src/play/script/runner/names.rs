@@ -2,15 +2,20 @@
 
 use std::cell::RefCell;
 
-use faultline_kit::{DOWN, Run};
+use faultline_kit::{Lab, Run};
 use faultline_sim::{Input, LinkSettings, MsgId, NodeId, tr};
 
 use crate::script::message_pattern::MessagePattern;
+use crate::script::parse::parse_node_id;
 use crate::script::{Names, Template};
 
 /// Resolves an action against the current state of the run.
-pub(crate) fn resolve_input(template: &Template, run: &dyn Run) -> Result<Input, String> {
-    match resolve_action(template, None, run)? {
+pub(crate) fn resolve_input(
+    template: &Template,
+    run: &dyn Run,
+    lab: &Lab,
+) -> Result<Input, String> {
+    match resolve_action(template, None, run, lab)? {
         (input, others) if others.is_empty() => Ok(input),
         _ => Err(tr!("`all` works only in a script; use `oldest` here").into()),
     }
@@ -21,8 +26,9 @@ pub(super) fn resolve_action(
     template: &Template,
     message: Option<Subject>,
     run: &dyn Run,
+    lab: &Lab,
 ) -> Result<(Input, Vec<MsgId>), String> {
-    let names = RunNames { run, subject: message, others: RefCell::default() };
+    let names = RunNames { run, lab, subject: message, others: RefCell::default() };
     Ok((template.input(&names)?, names.others.take()))
 }
 
@@ -38,15 +44,20 @@ pub(super) enum Subject {
 /// Resolves names against a running lab.
 struct RunNames<'a> {
     run: &'a dyn Run,
+    lab: &'a Lab,
     subject: Option<Subject>,
     others: RefCell<Vec<MsgId>>,
 }
 
 impl Names for RunNames<'_> {
     fn node(&self, word: &str) -> Result<NodeId, String> {
-        // Ask the lab first, because the name of a design's component can look like a node id.
-        self.run.find(word).or_else(|| word.parse().ok()).ok_or_else(|| {
-            if word == DOWN.name {
+        let node = match self.lab.selector(word) {
+            Some(selector) => self.run.selected(selector),
+            None => parse_node_id(self.lab, word).ok(),
+        };
+
+        node.ok_or_else(|| {
+            if word == "down" {
                 tr!("no node is down now").into()
             } else {
                 tr!(

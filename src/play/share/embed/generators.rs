@@ -95,7 +95,7 @@ pub fn block_text(link: &Link, embed: &Embed, is_figure: bool) -> String {
         return format!("# figure: lab={} run=\"stop={stop}\"{}", lab.id, options.concat());
     }
 
-    let story = || Story::parse(link.setup.start().ok()?.story(), lab).ok();
+    let story = || Story::parse(lab.story, lab).ok();
     let own = link.stop().and_then(|stop| story()?.script_to(stop));
     let own = own.unwrap_or_else(|| Script {
         setup: link.setup.clone(),

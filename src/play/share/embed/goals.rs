@@ -31,12 +31,12 @@ fn describe_goal(lab: &Lab, line: &Line, condition: &Condition) -> String {
 fn describe_condition(lab: &Lab, condition: &Condition) -> String {
     match condition {
         Condition::Invariant(name) => description_of(lab.invariants, name).into(),
-        Condition::Goal(name) => description_of(lab.goals, name).to_string(),
+        Condition::Goal(goal) => translate(goal.means).into(),
         Condition::Role(selector, Some(node)) => {
-            tr!("{node} is the {role}.", role = translate(&hyphens_to_spaces(selector)))
+            tr!("{node} is the {role}.", role = translate(&hyphens_to_spaces(selector.name)))
         }
         Condition::Role(selector, None) => {
-            tr!("There is a {role}.", role = translate(&hyphens_to_spaces(selector)))
+            tr!("There is a {role}.", role = translate(&hyphens_to_spaces(selector.name)))
         }
         Condition::Sent(MessagePattern { kind, from, to, content }) => {
             let kind = format!("{} {content}", kind.as_deref().unwrap_or("*"));

@@ -457,7 +457,7 @@ fn schedule_slice(ctx: &Context<OnCallPage>) -> Timeout {
 
 fn start_recording(outage: &Outage, briefing: &Briefing) -> Option<(SystemMap, Recorder)> {
     let setup = briefing.shows_map.then_some(&outage.setup)?;
-    setup.start().ok()?.system_map().zip(Recorder::new(setup).ok())
+    setup.lab().system_map(&*setup.start().ok()?).zip(Recorder::new(setup).ok())
 }
 
 fn outage_route(props: &LessonProps) -> String {

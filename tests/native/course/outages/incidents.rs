@@ -54,7 +54,7 @@ fn lazy_diagnosis(text: &str) -> String {
     let mut recorder = Recorder::new(&outage.setup).unwrap();
     shift_at_alert(&outage).update_recorder(&mut recorder);
 
-    let map = outage.setup.start().unwrap().system_map().unwrap();
+    let map = outage.setup.lab().system_map(&*outage.setup.start().unwrap()).unwrap();
     let now = recorder.seconds() - 1;
     let red = map.parts.iter().rfind(|part| {
         let metrics = recorder.metrics(part.id, now);
@@ -191,7 +191,7 @@ fn the_map_shows_a_replica_that_never_answers() {
     let outage = parse_outage(&documented_text().replace("errors=100%", "stall=600s"));
     let mut recorder = Recorder::new(&outage.setup).unwrap();
     shift_at_alert(&outage).update_recorder(&mut recorder);
-    let map = outage.setup.start().unwrap().system_map().unwrap();
+    let map = outage.setup.lab().system_map(&*outage.setup.start().unwrap()).unwrap();
     let [_, lb, web, _] = &map.parts[..] else { panic!("the design has four parts") };
     let signs = |second| {
         (silent_replicas(web, &recorder, second), has_failed_call(lb, web.id, &recorder, second))

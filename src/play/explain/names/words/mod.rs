@@ -15,5 +15,4 @@ pub use network::{describe_link, flight_name, format_kind, initials, link_differ
 pub use nodes::{describe_node, impairments, node_name, node_states, role_badge, short};
 pub(crate) use protocol::{TIMER_CONTEXT, field_name};
 pub use protocol::{describe_field, timer_name};
-pub(crate) use scene::violated_invariant;
 pub use scene::{SceneExt, partition_groups, summary, summary_with_count};

@@ -2,24 +2,12 @@
 
 pub use faultline_kit::scene::{SceneExt, partition_groups};
 use faultline_sim::language::{join_sentences, translate};
-use faultline_sim::{Broken, Condition, Scene, UserCount, tr, trn};
+use faultline_sim::{Condition, Scene, UserCount, tr, trn};
 
 use super::format::format_clock;
 use crate::explain::headline::{CountText, state_without_requests, user_noun};
 use crate::explain::narrate::capitalized_unless_name;
 use faultline_sim::{Service, language};
-
-/// Returns the invariant whose violation `error` reports, if it reports one of the scene's violations.
-pub(crate) fn violated_invariant(scene: &Scene, error: &str) -> Option<&'static str> {
-    // The facts differ from one violation of an invariant to the next, so compare only the text that precedes them.
-    let reports = |invariant: &&'static str| {
-        let report = Broken { invariant, why: "\0".into() }.to_string();
-        report.split_once('\0').is_some_and(|(before, after)| {
-            error.starts_with(before) && (!before.is_empty() || error.ends_with(after))
-        })
-    };
-    scene.violations.iter().map(|violation| violation.invariant).find(reports)
-}
 
 /// Summarizes the scene in a few sentences. Prefer [`summary_with_count`]: a scene alone does not show who is waiting.
 pub fn summary(scene: &Scene) -> String {
@@ -48,7 +36,7 @@ pub fn summary_with_count(scene: &Scene, count: &UserCount) -> String {
 
 fn summarize(scene: &Scene, served: &str) -> String {
     let up = scene.nodes.iter().filter(|node| node.condition == Condition::Up).count();
-    let error = scene.error.as_deref().map(|it| tr!("Error: {error}.", error = translate(it)));
+    let error = scene.error.as_ref().map(|error| tr!("Error: {error}."));
     let flying = match scene.messages.len() {
         0 => tr!("No message is in flight.").into(),
         count => trn!(count, "{count} message is in flight.", "{count} messages are in flight."),
