@@ -7,7 +7,7 @@ use clap::Args;
 use serde::Serialize;
 
 use faultline_kit::words::format_list;
-use faultline_play::analysis::causes::{Answer, Experiment, Question, Row, Verdict};
+use faultline_play::analysis::causes::{CauseAnswer, CauseQuestion, Experiment, Row, Verdict};
 use faultline_play::jobs::RunningTask;
 use faultline_play::{Limits, ProblemKind, STEPS_MAX, Session, run_script};
 
@@ -40,15 +40,16 @@ struct ReportedFault {
 }
 
 pub(super) fn causes(args: &CausesArgs, out: &mut impl Write) -> io::Result<ExitStatus> {
-    let reports = play(&args.script)
-        .and_then(|it| Ok((report(&it, Question::Failure)?, report(&it, Question::Damage)?)));
+    let reports = play(&args.script).and_then(|it| {
+        Ok((report(&it, CauseQuestion::Failure)?, report(&it, CauseQuestion::Damage)?))
+    });
     match reports {
         Ok((failure, damage)) if args.json => {
             writeln!(out, "{}", serde_json::json!({ "failure": failure, "damage": damage }))?
         }
         Ok((failure, damage)) => {
-            print("Failure", Question::Failure, &failure, out)?;
-            print("\nDamage", Question::Damage, &damage, out)?;
+            print("Failure", CauseQuestion::Failure, &failure, out)?;
+            print("\nDamage", CauseQuestion::Damage, &damage, out)?;
         }
         Err(message) => {
             eprintln!("{message}");
@@ -78,12 +79,13 @@ fn play(file: &str) -> Result<Session, String> {
     Ok(session)
 }
 
-fn report(session: &Session, question: Question) -> Result<Report, String> {
+fn report(session: &Session, question: CauseQuestion) -> Result<Report, String> {
     let experiment = match Experiment::new(session, question) {
         Ok(experiment) => Rc::new(experiment),
         Err(text) => return Ok(Report { text, ..Report::default() }),
     };
-    let Answer { verdict, rows, .. } = RunningTask::new(experiment.clone().run(|_| {})).finish()?;
+    let CauseAnswer { verdict, rows, .. } =
+        RunningTask::new(experiment.clone().run(|_| {})).finish()?;
 
     let faults = experiment.fixed.iter().chain(&experiment.varied).map(|it| ReportedFault {
         number: it.number,
@@ -100,7 +102,12 @@ fn report(session: &Session, question: Question) -> Result<Report, String> {
     })
 }
 
-fn print(title: &str, question: Question, report: &Report, out: &mut impl Write) -> io::Result<()> {
+fn print(
+    title: &str,
+    question: CauseQuestion,
+    report: &Report,
+    out: &mut impl Write,
+) -> io::Result<()> {
     writeln!(out, "{title}: {}", report.text)?;
     for ReportedFault { number, text, .. } in &report.faults {
         writeln!(out, "  {}: {text}", number.map_or("Setup".into(), |it| format!("Fault {it}")))?;

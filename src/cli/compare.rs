@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use faultline_kit::catalogue;
 use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
-use faultline_play::analysis::compare::{Figure, Request, Runs, Sweep};
+use faultline_play::analysis::compare::{ComparisonRequest, Figure, Runs, Sweep};
 use faultline_play::script::lab_named;
 
 use super::{CompareArgs, ExitStatus, read_text};
@@ -28,7 +28,7 @@ type CommandResult = Result<io::Result<()>, String>;
 
 fn compare_runs(args: &CompareArgs, out: &mut impl Write) -> CommandResult {
     let what = lab_named(&args.what).map_or(args.what.as_str(), |lab| lab.id);
-    let request = Request::read(what, &query_from_args(args)?, &catalogue::labs())?;
+    let request = ComparisonRequest::read(what, &query_from_args(args)?, &catalogue::labs())?;
     if request.is_other {
         return Err(request.notices.join("\n"));
     }

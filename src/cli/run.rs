@@ -13,7 +13,9 @@ use faultline_play::explain::headline::CheckedHeadline;
 use faultline_play::explain::narrate::{Narrator, PRINT_RULE};
 use faultline_play::script::{self, Finding};
 use faultline_play::share::export::{Exporter, FORMATS};
-use faultline_play::{Limits, Outcome, Problem, ProblemKind, Script, ScriptError, watch_script};
+use faultline_play::{
+    Limits, Problem, ProblemKind, Script, ScriptError, ScriptOutcome, watch_script,
+};
 use faultline_sim::{Firing, Scene, Step, StepIndex, Time, Violation};
 
 use super::address::BuiltIn;
@@ -233,7 +235,7 @@ fn apply_overrides(script: Script, args: &RunArgs) -> Result<Script, String> {
     Ok(script)
 }
 
-pub(super) fn exit_status(outcome: &Outcome, lab: &Lab) -> ExitStatus {
+pub(super) fn exit_status(outcome: &ScriptOutcome, lab: &Lab) -> ExitStatus {
     let failed = |problem: &Problem| match problem.kind {
         ProblemKind::Expectation
         | ProblemKind::NeverReached
@@ -321,12 +323,12 @@ struct JsonHeadline {
 }
 
 fn print_summary(
-    outcome: &Outcome,
+    outcome: &ScriptOutcome,
     script: &Script,
     args: &RunArgs,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    let Outcome { steps, time, digest, violations, problems, goals, .. } = outcome;
+    let ScriptOutcome { steps, time, digest, violations, problems, goals, .. } = outcome;
     let lab = script.setup.lab();
     let run = &*outcome.run;
     let claims = lab.goals().map(|it| it.name).chain(lab.invariants.iter().map(|it| it.name));

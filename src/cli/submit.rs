@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use faultline_course::lesson::submission::{
-    Fraction, Key, LessonRef, for_name, normalize_name, submit_program, with_time,
+    Fraction, LessonKey, LessonRef, for_name, normalize_name, submit_program, with_time,
 };
 use faultline_course::lesson::{self, is_lesson};
 use faultline_kit::catalogue;
@@ -62,5 +62,5 @@ fn create_submission(
         lesson = seeded;
     }
 
-    submit_program(name, Key::new(about, lesson), &program)
+    submit_program(name, LessonKey::new(about, lesson), &program)
 }

@@ -44,7 +44,7 @@ fn render_worksheet(args: &WorksheetArgs) -> Result<String, String> {
     let link = args.site.as_ref().map(|site| {
         let route = match known {
             Some(_) => format!("/learn/{name}"),
-            None if let Ok(round) = faultline_course::practice::Request::read(&text) => {
+            None if let Ok(round) = faultline_course::practice::PracticeLine::read(&text) => {
                 format!("/{}", round.id())
             }
             None => paper::link_of(&lesson).share_route(),

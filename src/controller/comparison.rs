@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use faultline_kit::{Lab, Setup, Witness, catalogue};
 use faultline_play::analysis::compare::{
-    Difference, Divergence, Figure, Kind, Question, Request, Runs, Score, Side, Sweep,
+    ComparisonKind, ComparisonRequest, Difference, Divergence, Figure, Question, Runs, Score, Side,
+    Sweep,
 };
 use faultline_play::script::read_with;
 use faultline_play::share::link::{Link, Playhead};
@@ -51,7 +52,7 @@ impl ComparisonCall {
 /// A comparison's request, and the results that are derived from its runs.
 pub struct ComparisonState {
     /// The request that opened the comparison.
-    pub request: Request,
+    pub request: ComparisonRequest,
     /// Whether the initial simulation of the runs is still in progress.
     is_preparing: bool,
     /// The background runs that fill in the table for a pair of labs, once they are requested.
@@ -74,11 +75,11 @@ pub struct ComparisonState {
     update_results: fn(&mut ComparisonState, &mut Runs),
     reopen: fn(&mut Controller, fn(&mut Controller)),
     close: fn(&mut Controller),
-    retranslate: fn(&mut Controller, Option<&Request>),
+    retranslate: fn(&mut Controller, Option<&ComparisonRequest>),
 }
 
 impl ComparisonState {
-    fn new(request: Request) -> ComparisonState {
+    fn new(request: ComparisonRequest) -> ComparisonState {
         ComparisonState {
             request,
             is_preparing: true,
@@ -111,7 +112,7 @@ pub struct SuspendedLab {
 impl Controller {
     /// Opens a comparison that has its own URL. Fails if a run cannot start.
     pub fn open_comparison(
-        request: &Request,
+        request: &ComparisonRequest,
         host: Option<Rc<dyn Host>>,
         environment: Environment,
     ) -> Result<(Controller, Vec<Effect>), String> {
@@ -184,7 +185,7 @@ impl Controller {
         self.effects.retain(|it| !matches!(it, Effect::Focus(_)));
     }
 
-    pub(crate) fn retranslate_comparison(&mut self, opened: Option<&Request>) {
+    pub(crate) fn retranslate_comparison(&mut self, opened: Option<&ComparisonRequest>) {
         if let Some(comparison) = &self.comparison {
             (comparison.retranslate)(self, opened);
         }
@@ -194,7 +195,9 @@ impl Controller {
         let opener = message.clone();
         match message {
             ComparisonMsg::CompareSavedRuns => {
-                if let Some(request) = self.runs.single_session().and_then(Request::of_runs) {
+                if let Some(request) =
+                    self.runs.single_session().and_then(ComparisonRequest::of_runs)
+                {
                     self.suspend_lab_for(request, None);
                 }
             }
@@ -217,7 +220,7 @@ impl Controller {
     fn compare(
         &mut self,
         opener: ComparisonMsg,
-        request: impl FnOnce(&Session) -> Result<Request, String>,
+        request: impl FnOnce(&Session) -> Result<ComparisonRequest, String>,
     ) {
         self.close_comparison();
         match self.runs.single_session().map(|session| request(session)) {
@@ -231,7 +234,7 @@ impl Controller {
     }
 
     /// Opens a comparison in place of the lab. The lab's state is kept until the comparison closes.
-    fn suspend_lab_for(&mut self, request: Request, opener: Option<ComparisonMsg>) {
+    fn suspend_lab_for(&mut self, request: ComparisonRequest, opener: Option<ComparisonMsg>) {
         let runs = match Runs::open(&request) {
             Ok(runs) => runs,
             Err(why) => return self.show_input_error(&why),
@@ -349,8 +352,8 @@ impl Controller {
         let difference =
             self.runs.sides().iter().filter_map(|side| Some(side.differs()?.time)).min();
         let time = match self.runs.kind {
-            Kind::Runs => named.or(difference),
-            Kind::Setups | Kind::Labs(_) => named.or(divergence).or(difference),
+            ComparisonKind::Runs => named.or(difference),
+            ComparisonKind::Setups | ComparisonKind::Labs(_) => named.or(divergence).or(difference),
         };
         let time = time.unwrap_or(Time::ZERO);
         let playheads = comparison.request.playheads.clone();
@@ -385,7 +388,7 @@ impl Controller {
 
     /// Starts the background runs that fill in the table comparing a pair of labs.
     fn start_table_measurement(&mut self) {
-        let Kind::Labs(pair) = self.runs.kind else { return };
+        let ComparisonKind::Labs(pair) = self.runs.kind else { return };
         let labs: Vec<_> = self.runs.sides().iter().map(|side| side.session().lab()).collect();
         match (Sweep::new(pair, &labs), &mut self.comparison) {
             (Ok(sweep), Some(comparison)) => comparison.sweep = Some(sweep),
@@ -397,7 +400,7 @@ impl Controller {
 }
 
 /// Runs a time slice towards a link's playheads, which may lie beyond the prepared runs. Returns whether that is done.
-fn extend_to_playheads(runs: &mut Runs, request: &Request) -> bool {
+fn extend_to_playheads(runs: &mut Runs, request: &ComparisonRequest) -> bool {
     let Some(time) = request.at.filter(|_| !request.playheads.is_empty()) else {
         return true;
     };
@@ -407,31 +410,34 @@ fn extend_to_playheads(runs: &mut Runs, request: &Request) -> bool {
     has_arrived || sides.any(|(side, at)| side.session().position() > at.step)
 }
 
-fn ask(session: &Session, question: &Question) -> Result<Request, String> {
+fn ask(session: &Session, question: &Question) -> Result<ComparisonRequest, String> {
     let id = question.asked_and_own(session)[0].lab;
     let lab = catalogue::find(id);
     let lab =
         lab.ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = question.id))?;
-    Request::of_question(session, question, lab)
+    ComparisonRequest::of_question(session, question, lab)
 }
 
 fn compare_with(
     session: &Session,
     setup: Setup,
     witness: Option<&'static Witness>,
-) -> Result<Request, String> {
+) -> Result<ComparisonRequest, String> {
     let Some(witness) = witness else {
         if setup.lab().designer.is_some() && setup.program() != session.setup().program() {
-            return Ok(Request::of_designs(&session.timed_story(), &setup));
+            return Ok(ComparisonRequest::of_designs(&session.timed_story(), &setup));
         }
-        return Request::of_change(session, &setup);
+        return ComparisonRequest::of_change(session, &setup);
     };
 
     // The two variants are known to behave differently with the witness's own setup.
     let script = read_with(witness.script, &[session.lab()]).map_err(|why| why.to_string())?;
     let mut setups = [script.setup.clone(), script.setup.clone()];
     setups[1].set_variant(setup.variant().name)?;
-    Ok(Request { story: Some(witness.script), ..Request::of_setups(&script, &setups) })
+    Ok(ComparisonRequest {
+        story: Some(witness.script),
+        ..ComparisonRequest::of_setups(&script, &setups)
+    })
 }
 
 /// Returns playback at the lab's own speed. A comparison has no automatic pace to skip ahead, so there is a minimum.
@@ -449,7 +455,7 @@ fn update_results(comparison: &mut ComparisonState, runs: &mut Runs) {
 }
 
 /// Puts the comparison, and any lab beneath it, into the current language.
-fn retranslate(controller: &mut Controller, opened: Option<&Request>) {
+fn retranslate(controller: &mut Controller, opened: Option<&ComparisonRequest>) {
     let Some(comparison) = &controller.comparison else { return };
     let Some(lab) = &mut controller.suspended_lab else {
         return controller.runs.retranslate(opened.map_or(&[], |request| &request.parts));
@@ -463,8 +469,10 @@ fn retranslate(controller: &mut Controller, opened: Option<&Request>) {
     }
 
     let parts = match controller.runs.kind {
-        Kind::Runs => Request::of_runs(session).map(|it| it.parts).unwrap_or_default(),
-        Kind::Setups | Kind::Labs(_) => comparison.request.renamed_parts(),
+        ComparisonKind::Runs => {
+            ComparisonRequest::of_runs(session).map(|it| it.parts).unwrap_or_default()
+        }
+        ComparisonKind::Setups | ComparisonKind::Labs(_) => comparison.request.renamed_parts(),
     };
     controller.runs.retranslate(&parts);
 }

@@ -1,6 +1,6 @@
 //! The scene and the headline of each run, as they were last rendered.
 
-use faultline_play::analysis::compare::{Request, Runs};
+use faultline_play::analysis::compare::{ComparisonRequest, Runs};
 use faultline_play::explain::headline::{CheckedHeadline, HeadlinePacer, suggested_actions};
 use faultline_play::explain::names::words::format_clock;
 use faultline_play::explain::press::Presses;
@@ -233,7 +233,7 @@ impl Controller {
     }
 
     /// Follows a change of language. The runs, the undo history and the selection stay as they are.
-    pub(crate) fn retranslate(&mut self, opened: Option<&Request>) {
+    pub(crate) fn retranslate(&mut self, opened: Option<&ComparisonRequest>) {
         match self.runs.single_session() {
             Some(session) => session.retranslate(),
             None => self.retranslate_comparison(opened),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_kit::{Setup, Witness};
-use faultline_play::analysis::compare::{Move, Question, Request};
+use faultline_play::analysis::compare::{ComparisonRequest, Move, Question};
 use faultline_play::{ChipEdit, RunId, Session};
 use faultline_sim::{Input, MsgId, NodeId, Span, StepIndex, Time};
 
@@ -31,7 +31,7 @@ pub enum Message {
     /// Ends a drag; without one, dismisses the toast; and without that, discards the draft partition.
     Cancel,
     /// The language has changed. A comparison that has its own URL needs that request, read again.
-    Retranslate(Option<Box<Request>>),
+    Retranslate(Option<Box<ComparisonRequest>>),
     /// The page is about to render, so the scenes, the headlines and the story must catch up with the runs.
     Refresh {
         /// Whether a comparison's tables are rendered too.

@@ -6,7 +6,7 @@ use faultline_kit::{Lab, Setup};
 use faultline_play::Script;
 use faultline_play::script::read_with;
 use faultline_play::share::link::{
-    Link, Look, Playhead, Reader, Reading, other_version, read_actions,
+    Link, Look, ParsedLink, Playhead, Reader, other_version, read_actions,
 };
 use faultline_play::story::StoryAddress;
 use faultline_sim::StepIndex;
@@ -70,7 +70,7 @@ impl LabRequest {
             ["fail", "theme", "v", "fuzz", "fuzzboard"].contains(&name.as_str())
         });
         let reader = Reader { acts: read_actions, script: read_with };
-        let Reading { link, notices } = Link::read_by(reader, lab, &run).startable();
+        let ParsedLink { link, notices } = Link::read_by(reader, lab, &run).startable();
         let script = link.script().or_else(|| link.scenario_script(reader, &run));
         let fail = own.iter().find(|(name, _)| name == "fail");
 

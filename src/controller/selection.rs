@@ -2,7 +2,7 @@
 
 use faultline_diagrams::Cursor;
 use faultline_play::explain::names::words::SceneExt;
-use faultline_sim::stage::{ClickAction, Request};
+use faultline_sim::stage::{ClickAction, StagedRequest};
 use faultline_sim::{MsgId, NodeId, Scene, StepIndex, Time, tr};
 
 use crate::hands::network;
@@ -21,7 +21,7 @@ pub enum Selection {
     /// A message in flight.
     Message(MsgId),
     /// A request that is queued or being processed at a node.
-    Request(Request),
+    Request(StagedRequest),
     /// The crack between the sides of a partition.
     Crack,
 }
@@ -196,6 +196,6 @@ pub fn is_in_flight(scene: &Scene, id: MsgId) -> bool {
     scene.messages.iter().any(|flight| flight.message.id == id)
 }
 
-fn is_at_server(scene: &Scene, request: Request) -> bool {
+fn is_at_server(scene: &Scene, request: StagedRequest) -> bool {
     scene.drawn_requests().iter().any(|(other, _)| *other == request)
 }

@@ -40,7 +40,7 @@ const OTHER_OPTIONS: [&str; 8] =
 
 /// The kind of content in a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum BlockKind {
     /// A script or a design.
     Script,
     /// A lesson, a challenge or an outage.
@@ -53,7 +53,7 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Block {
     /// The kind of content.
-    pub kind: Kind,
+    pub kind: BlockKind,
     /// The script or lesson. Options and a script's `offer` lines are blank, so the line numbers are the block's.
     pub text: String,
     /// The buttons of a figure.
@@ -130,9 +130,9 @@ impl Block {
             Some(("compare", id)) => find_pair(id).map_or_else(|| named(id), |it| Ok(it.labs[0])),
             Some((_, id)) => named(id),
             None if practice::is_request(&self.text) => {
-                Ok(practice::Request::read(&self.text)?.lab)
+                Ok(practice::PracticeLine::read(&self.text)?.lab)
             }
-            None if self.kind == Kind::Lesson => {
+            None if self.kind == BlockKind::Lesson => {
                 let first = lesson::outline(&self.text).labs.first().copied();
                 first.ok_or_else(|| "this lesson needs a line such as `lab raft`".to_string())
             }
@@ -145,12 +145,12 @@ impl Block {
 
     /// Returns whether the block shows a single run, which [`Block::script`] describes.
     pub fn has_script(&self) -> bool {
-        self.kind == Kind::Script || self.option("lab").is_some()
+        self.kind == BlockKind::Script || self.option("lab").is_some()
     }
 
     /// Parses the block's own script, or the run that its `lab` and `run` options describe.
     pub fn script(&self, lab: &'static Lab) -> Result<Script, ScriptError> {
-        if self.kind != Kind::BuiltIn {
+        if self.kind != BlockKind::BuiltIn {
             let reviewed = script::review(&self.text, &[lab])?;
             let fatal = reviewed.findings.into_iter().find(|finding| finding.is_fatal);
             return fatal.map_or(Ok(reviewed.script), |finding| Err(finding.error));
@@ -173,7 +173,7 @@ impl Block {
     pub fn route(&self) -> Result<String, ScriptError> {
         let lab = self.lab_id()?;
         let path = match self.content() {
-            None if self.kind == Kind::Lesson => "learn".to_string(),
+            None if self.kind == BlockKind::Lesson => "learn".to_string(),
             _ if self.option("versus").is_some() => format!("compare/{lab}"),
             None | Some(("lab", _)) => format!("lab/{lab}"),
             Some((page, id)) => format!("{page}/{}", encode(id)),
@@ -187,7 +187,8 @@ impl Block {
 
     /// Returns the link parameters that describe the block's run, lesson or comparison.
     fn content_query(&self) -> Vec<(String, String)> {
-        let text = (self.kind != Kind::BuiltIn).then(|| ("script".to_string(), self.text.clone()));
+        let text =
+            (self.kind != BlockKind::BuiltIn).then(|| ("script".to_string(), self.text.clone()));
         let versus = self.option("versus").map(|it| ("versus".to_string(), it.to_string()));
         text.into_iter().chain(versus).chain(self.run.clone()).collect()
     }
@@ -221,7 +222,7 @@ impl Block {
         }
 
         let mut block = Block {
-            kind: if lesson::is_lesson(text) { Kind::Lesson } else { Kind::Script },
+            kind: if lesson::is_lesson(text) { BlockKind::Lesson } else { BlockKind::Script },
             text: String::new(),
             offers: Vec::new(),
             options: Vec::new(),
@@ -232,7 +233,7 @@ impl Block {
             if let Some(options) = options_in(content) {
                 parse_options(options, line)?.into_iter().for_each(|it| block.set_option(it));
             } else if let Some(offer) = offer_in(content)
-                && block.kind == Kind::Script
+                && block.kind == BlockKind::Script
             {
                 block.offers.push(parse_offer(offer, line)?);
             } else {
@@ -247,16 +248,16 @@ impl Block {
         }
 
         if !block.text.lines().any(is_statement) {
-            block.kind = Kind::BuiltIn;
+            block.kind = BlockKind::BuiltIn;
         }
         Ok(block)
     }
 
     fn check_combination(&self) -> Result<(), ScriptError> {
         let named = CONTENT_OPTIONS.iter().filter(|name| self.option(name).is_some()).count();
-        let message = if named + usize::from(self.kind != Kind::BuiltIn) != 1 {
+        let message = if named + usize::from(self.kind != BlockKind::BuiltIn) != 1 {
             "a block needs exactly one of these: a script, a lesson, `lab=ID`, `compare=ID` or `learn=ID`"
-        } else if self.kind == Kind::Script && self.option("run").is_some() {
+        } else if self.kind == BlockKind::Script && self.option("run").is_some() {
             "`run` cannot change a script: put the settings in its `lab` line"
         } else if self.option("versus").is_some() && !self.has_script() {
             "`versus` needs a script or `lab=ID`"

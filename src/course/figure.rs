@@ -17,7 +17,7 @@ use crate::block::{Block, error_in_line};
 use crate::lesson::Spotlight;
 use crate::prose::{self, split_names};
 
-pub use chart::Chart;
+pub use chart::FigureChart;
 pub use scrubber::Scrubber;
 pub use slider::Slider;
 
@@ -49,7 +49,7 @@ pub struct Figure {
     /// The sliders, in the author's order.
     pub sliders: Vec<Slider>,
     /// The chart, if the figure has one.
-    pub chart: Option<Chart>,
+    pub chart: Option<FigureChart>,
     /// Scenes from across the scripted run. They let the page choose one size for the whole run.
     pub preview: Vec<Scene>,
     /// The times that the reader can go to.
@@ -102,7 +102,7 @@ impl Figure {
         };
 
         let chart = block.option("chart").map(|name| {
-            let chart = Chart::new(name, lab, &figure.session.scene(), window)?;
+            let chart = FigureChart::new(name, lab, &figure.session.scene(), window)?;
             chart.measure.term.check(figure.session.run()).map(|()| chart)
         });
         figure.chart = chart.transpose().map_err(|why| block.error_in("chart", why))?;

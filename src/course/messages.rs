@@ -5,7 +5,7 @@ use faultline_play::script::Action;
 use faultline_sim::language::{Message, in_english};
 
 use crate::lesson::{
-    self, Card, GoalExplanations, Lesson, Offers, Prompt, Question, Task, answer_key,
+    self, Card, GoalExplanations, Lesson, LessonQuestion, Offers, Prompt, Task, answer_key,
 };
 use crate::outage::{AUTHOR_CONTEXT, Briefing, IncidentMessage, Outage, incident};
 use crate::{glossary, practice};
@@ -99,7 +99,7 @@ impl MessageList {
         self.add("recap", &lesson.recap);
     }
 
-    fn add_question(&mut self, card: &Card, question: &Question) {
+    fn add_question(&mut self, card: &Card, question: &LessonQuestion) {
         self.add("question", [&question.text]);
         match &question.offers {
             Offers::Choices(choices) => {

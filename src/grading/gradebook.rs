@@ -14,7 +14,7 @@ use crate::Row;
 use crate::class_list::ClassList;
 use faultline_course::lesson::listed;
 use faultline_course::lesson::submission::{Fraction, slug};
-use faultline_course::practice::Request;
+use faultline_course::practice::PracticeLine;
 use maximum::Maximum;
 
 /// Which submission counts when a student has several for one task.
@@ -199,7 +199,7 @@ fn named_tasks(
         }
 
         // Each student may have a round of their own, but first words must not select several lessons by accident.
-        if found.len() > 1 && found.iter().any(|(task, _)| Request::read(task).is_err()) {
+        if found.len() > 1 && found.iter().any(|(task, _)| PracticeLine::read(task).is_err()) {
             found.clear();
         }
 
@@ -223,7 +223,7 @@ fn begins_title(name: &str, task: &str) -> bool {
 
 /// Returns the title of a task's column. It differs from the task only for a round, which is known by its line.
 fn column_title(task: &str) -> String {
-    Request::read(task).map_or(task.to_string(), |round| round.title())
+    PracticeLine::read(task).map_or(task.to_string(), |round| round.title())
 }
 
 /// The graded submissions, and the rules for choosing among them.

@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::intake::uploader::Uploader;
 use crate::names::name_key;
-use faultline_course::lesson::submission::replay::{Answer, Fraction, Score};
-use faultline_course::practice::Request;
+use faultline_course::lesson::submission::replay::{FirstAnswer, Fraction, Score};
+use faultline_course::practice::PracticeLine;
 
 /// The grading result for one submission.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -48,7 +48,7 @@ pub struct Row {
     /// A group number, starting at 1, shared by all rows with equal actions.
     pub group: Option<usize>,
     /// The student's answers to the questions.
-    pub answers_given: Vec<Answer>,
+    pub answers_given: Vec<FirstAnswer>,
     /// Whether the file is a readable text without any submission.
     #[serde(skip)]
     pub is_other_text: bool,
@@ -197,8 +197,8 @@ pub fn questions(rows: &[Row]) -> Vec<QuestionRow> {
     let mut seen = BTreeSet::new();
     for row in rows.iter().filter(|row| !row.answers_given.is_empty()) {
         // All rounds of a lab ask about the same mistakes.
-        let task =
-            Request::read(&row.task).map_or(row.task.clone(), |it| format!("practice {}", it.lab));
+        let task = PracticeLine::read(&row.task)
+            .map_or(row.task.clone(), |it| format!("practice {}", it.lab));
         let student = row.student();
 
         // One submission may answer several questions with the same text.

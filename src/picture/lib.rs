@@ -65,7 +65,9 @@ pub mod svg;
 mod targets;
 pub mod text_metrics;
 
-pub use faultline_sim::stage::{ClickAction, Drawing, Emblem, Key, Look, Request, Sign, Tone};
+pub use faultline_sim::stage::{
+    ClickAction, Drawing, Emblem, Key, Look, Sign, StagedRequest, Tone,
+};
 pub use fit::{fit_to_area, height_range, picture};
 pub use fitting::Fitting;
 pub use geometry::{Point, Rect, crossing_share, offset_sideways, xy, xywh, zigzag};

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use faultline_sim::Scene;
 use faultline_sim::stage::DrawingContent;
 
-use crate::{Drawing, Look, Request, Sheet};
+use crate::{Drawing, Look, Sheet, StagedRequest};
 
 /// The facts of one instant, as plain data that can draw itself.
 ///
@@ -21,7 +21,7 @@ pub trait Subject: Any + RefUnwindSafe {
     fn table(&self) -> Vec<(String, String)>;
 
     /// Returns the selectable requests, in the order in which the arrow keys visit them.
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         Vec::new()
     }
 
@@ -58,7 +58,7 @@ impl DrawingContent for AnySubject {
         self.subject.table()
     }
 
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         self.subject.requests()
     }
 

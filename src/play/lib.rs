@@ -63,13 +63,13 @@ pub mod story;
 mod testing;
 
 pub use faultline_rulebook::listing;
-pub use script::run::{Limits, Outcome, run_script, watch_script};
+pub use script::run::{Limits, ScriptOutcome, run_script, watch_script};
 pub use script::runner::{FIRINGS_MAX, Problem, ProblemKind};
 pub use script::{Script, ScriptError};
 pub use session::Segment;
 pub use session::finder::{Finder, LogFilter};
 pub use session::history::Recorded;
-pub use session::marks::{Mark, MarkKind, Marks};
+pub use session::marks::{MarkKind, Marks, StepMark};
 pub use session::samples::{METRICS_MAX, Samples};
 pub use session::{
     ActionFilter, ActionResult, CHANGE_MAX, Chip, ChipEdit, EditResult, ExpectationResult, Halt,

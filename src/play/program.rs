@@ -14,7 +14,7 @@ const START_STEPS_MAX: usize = 100;
 
 /// A highlighted line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Mark {
+pub struct LineMark {
     /// The line, starting at 1, or 0 if it is unknown.
     pub line: usize,
     /// The reason why the line is highlighted.
@@ -27,7 +27,7 @@ pub struct Mark {
     pub callers: Vec<(usize, String)>,
 }
 
-/// The reason for a [`Mark`]. The variants are in descending order of importance.
+/// The reason for a [`LineMark`]. The variants are in descending order of importance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum MarkKind {
@@ -40,7 +40,7 @@ pub enum MarkKind {
 }
 
 /// Returns the marks for the programs of a run: at most one for each line, the most important first.
-pub fn marks(state: &ProgramState) -> Vec<Mark> {
+pub fn marks(state: &ProgramState) -> Vec<LineMark> {
     let mut found: Vec<(MarkKind, usize, Option<&ProgramError>, Option<NodeId>)> = Vec::new();
     let line_of = |error: &ProgramError| error.line().unwrap_or(0);
     for it in &state.nodes {
@@ -57,7 +57,7 @@ pub fn marks(state: &ProgramState) -> Vec<Mark> {
     );
     found.sort_by_key(|(kind, line, ..)| (*kind, *line));
 
-    let mut marks: Vec<Mark> = Vec::new();
+    let mut marks: Vec<LineMark> = Vec::new();
     for group in found.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)) {
         let (kind, line, error, _) = group[0];
         if marks.iter().any(|mark| mark.line == line) {
@@ -89,13 +89,13 @@ pub fn marks(state: &ProgramState) -> Vec<Mark> {
             });
 
         let message = error.map(|error| error.message.clone()).unwrap_or_default();
-        marks.push(Mark { line, kind, label, message, callers: callers.collect() });
+        marks.push(LineMark { line, kind, label, message, callers: callers.collect() });
     }
     marks
 }
 
 /// Returns the errors and warnings that a program has as soon as it starts, such as a syntax error.
-pub fn marks_at_start(setup: &Setup) -> Vec<Mark> {
+pub fn marks_at_start(setup: &Setup) -> Vec<LineMark> {
     let Ok(mut run) = setup.start() else { return Vec::new() };
     for _ in 0..START_STEPS_MAX {
         let has_failed = !run.violations().is_empty();
@@ -125,7 +125,7 @@ pub fn warnings(setup: &Setup) -> Vec<ProgramError> {
 }
 
 /// Returns marks as the JSON that `assets/editor/marks.js` reads.
-pub fn marks_as_json(marks: &[Mark]) -> String {
+pub fn marks_as_json(marks: &[LineMark]) -> String {
     serde_json::to_string(marks).expect("marks are plain data")
 }
 

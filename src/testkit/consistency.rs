@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use faultline_diagrams::Diagram;
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Run};
-use faultline_play::analysis::compare::{Kind, Runs, SideSetup};
+use faultline_play::analysis::compare::{ComparisonKind, Runs, SideSetup};
 use faultline_play::explain::names::words::format_span;
 use faultline_play::explain::narrate::Narrator;
 use faultline_play::{Limits, Script, watch_script};
@@ -146,7 +146,8 @@ pub fn downtime_equals_the_shaded_time(suite: &Suite) {
     for story in lab.scenarios.iter().take(effort(3, usize::MAX)) {
         let script: Script = story.script.parse().expect("a lab's own script is valid");
         let part = SideSetup { name: lab.id.into(), what: String::new(), script };
-        let mut runs = Runs::new(Kind::Setups, &[part.clone(), part]).expect("the runs start");
+        let mut runs =
+            Runs::new(ComparisonKind::Setups, &[part.clone(), part]).expect("the runs start");
         while !runs.prepare(u64::MAX) {}
 
         let figures = runs.figures();

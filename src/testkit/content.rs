@@ -8,7 +8,7 @@ use std::path::Path;
 use faultline_diagrams::Ring;
 use faultline_kit::{Lab, Setup, VariantKind, Witness};
 use faultline_play::explain::narrate::Narrator;
-use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script, watch_script};
 use faultline_sim::{Cause, NodeId, Time};
 
 use crate::Suite;
@@ -221,13 +221,13 @@ fn witnesses(lab: &'static Lab) -> impl Iterator<Item = (&'static str, &'static 
     lab.variants.iter().flat_map(of)
 }
 
-fn play_witness(lab: &'static Lab, witness: &Witness, variant: &str) -> Outcome {
+fn play_witness(lab: &'static Lab, witness: &Witness, variant: &str) -> ScriptOutcome {
     let mut script = parse_script(lab, witness.flaw, witness.script);
     script.setup.set_variant(variant).expect("the lab has this variant");
     run_script(&script, Limits::default()).expect("the script is valid")
 }
 
-fn breaks_witness_target(lab: &Lab, witness: &Witness, outcome: &Outcome) -> bool {
+fn breaks_witness_target(lab: &Lab, witness: &Witness, outcome: &ScriptOutcome) -> bool {
     if lab.invariants.iter().any(|it| it.name == witness.breaks) {
         outcome.has_broken(witness.breaks)
     } else {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_play::analysis::causes::{Experiment, Harm, Question};
+use faultline_play::analysis::causes::{CauseQuestion, Experiment, HarmedShare};
 use faultline_play::explain::faults::Fault;
 use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
 use faultline_play::explain::headline::{CheckedHeadline, false_claims};
@@ -22,8 +22,8 @@ pub fn session_after(script: &Script) -> Session {
 /// Checks the experiments at the end of a script, and the observations at several moments before.
 pub fn check_run(script: &Script) {
     let mut session = session_after(script);
-    check_experiment(&session, Question::Failure);
-    check_experiment(&session, Question::Damage);
+    check_experiment(&session, CauseQuestion::Failure);
+    check_experiment(&session, CauseQuestion::Damage);
     let mut times: Vec<_> = session.inputs().map(|it| it.time).collect();
     times.dedup();
     for time in times.into_iter().flat_map(|it| [it, it + Span::from_ms(1_300)]) {
@@ -93,7 +93,7 @@ pub fn check_observations(session: &Session) {
 }
 
 /// Checks that each row's script has the harm that the row shows, and that the full set repeats the run.
-pub fn check_experiment(session: &Session, question: Question) {
+pub fn check_experiment(session: &Session, question: CauseQuestion) {
     let Ok(experiment) = Experiment::new(session, question).map(Rc::new) else { return };
     let answer =
         RunningTask::new(experiment.clone().run(|_| {})).finish().expect("the replays end");
@@ -104,7 +104,8 @@ pub fn check_experiment(session: &Session, question: Question) {
         let mut worst = script.setup.start().expect("it started before");
         let end = watch_script(&script, Limits::default(), &mut |_, run| {
             assert!(
-                run.now() < experiment.period.0 || Harm::of(run, question).ppm() <= row.harm.ppm(),
+                run.now() < experiment.period.0
+                    || HarmedShare::of(run, question).ppm() <= row.harm.ppm(),
                 "{script}"
             );
             if run.next_step() == row.worst_at.0 {
@@ -114,7 +115,7 @@ pub fn check_experiment(session: &Session, question: Question) {
 
         assert_eq!(end.expect("it started before").problems, [], "{script}");
         worst.wait_until(row.worst_at.1);
-        assert_eq!(Harm::of(&*worst, question), row.harm, "{script}");
+        assert_eq!(HarmedShare::of(&*worst, question), row.harm, "{script}");
 
         if row.faults.len() == experiment.varied.len() {
             let inputs = &row.script.lines[..row.script.lines.len() - 1];

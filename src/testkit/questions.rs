@@ -2,7 +2,7 @@
 
 use faultline_kit::{Lab, catalogue};
 use faultline_play::Session;
-use faultline_play::analysis::compare::{Change, Question, Request, Runs, Score};
+use faultline_play::analysis::compare::{ComparisonRequest, ExpectedChange, Question, Runs, Score};
 use faultline_play::explain::headline::suggested_actions;
 use faultline_play::script::values;
 use faultline_play::story::Story;
@@ -33,8 +33,8 @@ pub fn check(lab: &'static Lab, story: &Story, question: &Question) -> Result<()
     for (index, (_, change)) in question.measures.iter().enumerate() {
         let rows = || scores.iter().map(|score| &score.rows[index]);
         let agrees = |values: &[Option<u64>]| match (values, change) {
-            ([Some(first), Some(second)], Some(Change::More)) => second > first,
-            ([Some(first), Some(second)], Some(Change::Less)) => second < first,
+            ([Some(first), Some(second)], Some(ExpectedChange::More)) => second > first,
+            ([Some(first), Some(second)], Some(ExpectedChange::Less)) => second < first,
             (values, _) => values.iter().all(Option::is_some),
         };
 
@@ -71,7 +71,7 @@ pub fn score(
 
     let other = if asked.lab == lab.id { Some(lab) } else { catalogue::find(asked.lab) };
     let other = other.ok_or(format!("there is no lab `{}`", asked.lab))?;
-    let mut runs = Runs::open(&Request::of_question(&session, question, other)?)?;
+    let mut runs = Runs::open(&ComparisonRequest::of_question(&session, question, other)?)?;
     while !runs.prepare(u64::MAX) {}
     Ok(runs.score())
 }

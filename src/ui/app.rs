@@ -426,7 +426,7 @@ fn lesson_page(id: &str, settings: Settings, set_settings: Callback<Settings>) -
 fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Settings>) -> Html {
     let labs = labs::of_lesson(text);
     let Some(&lab) = labs.first() else {
-        let what = match practice::Request::read(text) {
+        let what = match practice::PracticeLine::read(text) {
             Err(why) if practice::is_request(text) => tr!("This lesson cannot begin yet: {why}."),
             _ => tr!("This lesson names no lab: a line such as “lab raft” is missing.").into(),
         };

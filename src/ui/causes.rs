@@ -9,7 +9,7 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, h
 use faultline_controller::Shared;
 use faultline_diagrams::timeline::TimeScale;
 use faultline_kit::words::format_list;
-use faultline_play::analysis::causes::{Answer, Experiment, Question, Row};
+use faultline_play::analysis::causes::{CauseAnswer, CauseQuestion, Experiment, Row};
 use faultline_play::explain::names::words::format_span;
 use faultline_play::jobs::RunningTask;
 use faultline_play::{Script, Session};
@@ -26,7 +26,7 @@ use crate::widgets::{Icon, render_fault_number};
 const STRIP_WIDTH: f64 = 260.0;
 
 /// Renders the dialog's body. With `open`, each row opens as a run.
-pub fn render(session: &Session, question: Question, open: Option<Callback<Msg>>) -> Html {
+pub fn render(session: &Session, question: CauseQuestion, open: Option<Callback<Msg>>) -> Html {
     // The host of a frame can move the run while the dialog is open.
     let key = format!("{} {}", session.digest(), session.clock().0);
     html! {
@@ -44,16 +44,16 @@ pub fn render(session: &Session, question: Question, open: Option<Callback<Msg>>
 #[derive(PartialEq, Properties)]
 struct ReplaysProps {
     experiment: Shared<Rc<Experiment>>,
-    question: Question,
+    question: CauseQuestion,
     now: Time,
     open: Option<Callback<Msg>>,
 }
 
 /// Removing this component cancels the experiment.
 struct Replays {
-    task: RunningTask<Result<Answer, String>>,
+    task: RunningTask<Result<CauseAnswer, String>>,
     finished: Rc<Cell<usize>>,
-    answer: Option<Result<Answer, String>>,
+    answer: Option<Result<CauseAnswer, String>>,
     next_slice: Option<Timeout>,
 }
 
@@ -124,7 +124,7 @@ impl Component for Replays {
 
 impl ReplaysProps {
     /// Renders the answer, with a chip for each number.
-    fn render_sentence(&self, answer: &Answer) -> Html {
+    fn render_sentence(&self, answer: &CauseAnswer) -> Html {
         let characters: Vec<_> = answer.verdict.sentence(self.question).chars().collect();
         let parts = characters.chunk_by(|one, next| one.is_ascii_digit() == next.is_ascii_digit());
         let render = |part: String| {
@@ -134,10 +134,10 @@ impl ReplaysProps {
         parts.map(String::from_iter).map(render).collect()
     }
 
-    fn render_rows(&self, answer: &Answer) -> Html {
+    fn render_rows(&self, answer: &CauseAnswer) -> Html {
         let time = format_span(self.experiment.period.1.since(Time::ZERO));
         let (harm, note) = match self.question {
-            Question::Failure => (tr!("Failed"), tr!("Only the shaded second counts.")),
+            CauseQuestion::Failure => (tr!("Failed"), tr!("Only the shaded second counts.")),
             _ => ("", tr!("Only the damage at the end counts.")),
         };
 

@@ -145,7 +145,7 @@ impl Diagnostics {
 
 /// Executes one self-test run and returns its digest as a JSON object.
 fn run_selftest(index: u64, labs: &[&'static Lab]) -> String {
-    let selftest::Outcome { setup, steps, digest } = selftest::run(index, labs);
+    let selftest::SelfTestResult { setup, steps, digest } = selftest::run(index, labs);
     format!("{{\"setup\": \"{setup}\", \"steps\": {steps}, \"digest\": \"{digest}\"}}")
 }
 

@@ -6,7 +6,7 @@ use faultline_diagrams::{Ring, Seat};
 use faultline_kit::Lab;
 use faultline_play::Session;
 use faultline_play::explain::names::words::{SceneExt, describe_link, describe_node};
-use faultline_sim::stage::Request;
+use faultline_sim::stage::StagedRequest;
 use faultline_sim::{Condition, Input, NodeId, Scene, msg, tr};
 
 use super::browser;
@@ -151,7 +151,7 @@ pub fn describe_selection(lab: &Lab, scene: &Scene, selection: Selection) -> Str
         Selection::Link(a, b) => tr!("{clause}.", clause = describe_link(lab, scene, a, b)),
         Selection::Crack => tr!("{clause}.", clause = tr!("Network split")),
         Selection::Message(id) => tr!("Message {number} is selected.", number = id.0),
-        Selection::Request(Request { node, number, .. }) => {
+        Selection::Request(StagedRequest { node, number, .. }) => {
             tr!("Request {number} at {node} is selected.", node = lab.node_in_sentence(node))
         }
     }

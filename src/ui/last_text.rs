@@ -1,6 +1,6 @@
 //! The program or design that the learner last ran in a lab, with which that lab opens again.
 
-use faultline_course::store::{Entry, Key};
+use faultline_course::store::{Entry, StoreKey};
 use faultline_kit::{Lab, Setup};
 use faultline_play::script::change_setup;
 
@@ -17,7 +17,11 @@ pub fn save(earlier: &Setup, edited: &Setup) {
     let is_saved = store::with(|store| {
         let mut entry = Entry::assumed(store.desk(), key(edited), earlier.written_program());
         store.write(&mut entry, text);
-        store.note(store.desk(), &Key::last_setup(edited.lab().id), settings.unwrap_or_default())
+        store.note(
+            store.desk(),
+            &StoreKey::last_setup(edited.lab().id),
+            settings.unwrap_or_default(),
+        )
     });
     store::warn_unless(is_saved);
 }
@@ -26,13 +30,13 @@ pub fn save(earlier: &Setup, edited: &Setup) {
 pub fn load(lab: &'static Lab) -> Option<Setup> {
     lab.program?;
     let mut setup = Setup::new(lab, 1);
-    change_setup(&mut setup, &store::get(&Key::last_setup(lab.id))?).ok()?;
+    change_setup(&mut setup, &store::get(&StoreKey::last_setup(lab.id))?).ok()?;
     setup.set_program(&store::get(&key(&setup))?).ok()?;
     Some(setup)
 }
 
 /// Returns the keys that may have other versions of an editor's text. A lesson offers those of its programs itself.
-pub fn keys_of_editor(draft: &Draft, setup: &Setup) -> Vec<Key> {
+pub fn keys_of_editor(draft: &Draft, setup: &Setup) -> Vec<StoreKey> {
     let mut keys = vec![draft.key().clone()];
     if matches!(Route::parse(&browser::hash()), Route::Lab { .. }) {
         keys.push(key(setup));
@@ -40,7 +44,7 @@ pub fn keys_of_editor(draft: &Draft, setup: &Setup) -> Vec<Key> {
     keys
 }
 
-fn key(setup: &Setup) -> Key {
+fn key(setup: &Setup) -> StoreKey {
     let initial = setup.lab().program.map(|text| text(setup)).unwrap_or_default();
-    Key::last_text(setup.lab().id, &initial)
+    StoreKey::last_text(setup.lab().id, &initial)
 }

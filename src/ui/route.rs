@@ -218,7 +218,7 @@ pub fn learn_hash(id: &str) -> String {
 
 /// Returns the route of a user-written lesson. The route contains the lesson's whole text.
 pub fn custom_lesson_hash(text: &str) -> String {
-    if let Ok(round) = faultline_course::practice::Request::read(text) {
+    if let Ok(round) = faultline_course::practice::PracticeLine::read(text) {
         return format!("/{}", round.id());
     }
     if outline(text).is_outage {

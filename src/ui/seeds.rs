@@ -8,7 +8,7 @@ mod tables;
 
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Study};
-use faultline_play::analysis::batch::{Batch, BatchPart, Chart, Curves, Distribution};
+use faultline_play::analysis::batch::{Batch, BatchPart, Curves, Distribution, DistributionChart};
 use faultline_play::analysis::measure::Measure;
 use faultline_play::jobs::run_serialized;
 use faultline_play::script;
@@ -283,7 +283,7 @@ impl SeedsDialog {
         let setups = 0..batch.setups().len();
         let distributions: Vec<Distribution> =
             setups.map(|setup| batch.distribution(setup, index)).collect();
-        let chart = Chart::new(&distributions, measure);
+        let chart = DistributionChart::new(&distributions, measure);
 
         let done = !self.is_running;
         html! {

@@ -5,7 +5,7 @@ mod tags;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_course::block::{self, Block, Kind};
+use faultline_course::block::{self, Block, BlockKind};
 use faultline_course::{figure, lesson};
 use faultline_kit::catalogue;
 use faultline_play::script::{self, TEXT_MAX};
@@ -138,9 +138,9 @@ fn check_block<'a>(code: &'a CodeBlock, figures: &mut Figures<'a>, report: &mut 
     let mut errors = block::check(&text, &catalogue::labs());
     if let Ok(block) = Block::read(&text) {
         let is_valid = errors.is_empty();
-        if block.kind == Kind::Script && is_valid {
+        if block.kind == BlockKind::Script && is_valid {
             errors = run(&block).unwrap_or_else(|error| vec![error]);
-        } else if block.kind == Kind::Lesson {
+        } else if block.kind == BlockKind::Lesson {
             let warnings = crate::check::lesson_warnings(&block.text);
             report.warnings.extend(warnings.into_iter().map(|warning| locate(warning, code)));
         }

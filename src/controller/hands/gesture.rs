@@ -31,14 +31,14 @@ pub struct Board {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Gesture {
     /// The change to the network.
-    pub change: Change,
+    pub change: NetworkChange,
     /// The inputs that make the change, or why they are forbidden.
     pub inputs: Result<Vec<Input>, String>,
 }
 
 /// A change to the network.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Change {
+pub enum NetworkChange {
     /// Cuts one link in both directions.
     Cut(NodeId, NodeId),
     /// Splits the network into these sides.
@@ -84,21 +84,21 @@ impl Board {
         };
 
         let inputs = limits.choose(match &change {
-            Change::Cut(a, b) => cut_link(scene, *a, *b),
-            Change::Split(sides) => separate(scene, sides, None),
-            Change::Move(node, sides) => separate(scene, sides, Some(*node)),
+            NetworkChange::Cut(a, b) => cut_link(scene, *a, *b),
+            NetworkChange::Split(sides) => separate(scene, sides, None),
+            NetworkChange::Move(node, sides) => separate(scene, sides, Some(*node)),
         });
         Some(Gesture { change, inputs: limits.refusal(&inputs).map_or(Ok(inputs), Err) })
     }
 
-    fn read_stroke(&self, scene: &Scene, path: &[Point]) -> Option<Change> {
+    fn read_stroke(&self, scene: &Scene, path: &[Point]) -> Option<NetworkChange> {
         if path.len() < 2 || path_length(path) < STROKE_LENGTH_MIN {
             return None;
         }
 
         let crossed = self.crossed_links(scene, path);
         if let [(a, b)] = crossed[..] {
-            return Some(Change::Cut(a, b));
+            return Some(NetworkChange::Cut(a, b));
         }
 
         let border = border_along(path);
@@ -120,8 +120,9 @@ impl Board {
         let divides = halves
             .iter()
             .any(|(one, other)| one.iter().any(|a| other.iter().any(|b| passes_between(*a, *b))));
-        divides
-            .then(|| Change::Split(tidied(halves.into_iter().flat_map(<[_; 2]>::from).collect())))
+        divides.then(|| {
+            NetworkChange::Split(tidied(halves.into_iter().flat_map(<[_; 2]>::from).collect()))
+        })
     }
 
     /// Returns each working link that a path crosses, once.
@@ -140,7 +141,7 @@ impl Board {
     }
 
     /// Moves a node to the side of the nearest node. A node behind a crack counts only if all are.
-    fn read_move(&self, scene: &Scene, node: NodeId, to: Point) -> Option<Change> {
+    fn read_move(&self, scene: &Scene, node: NodeId, to: Point) -> Option<NetworkChange> {
         let distance = |area: &Rect| {
             let is_behind =
                 |crack: &Rect| crossing_share(middle_line(crack), (to, area.centre())).is_some();
@@ -151,7 +152,7 @@ impl Board {
 
         let sides = self.sides(scene);
         let side = sides.iter().position(|side| side.contains(nearest) && !side.contains(&node))?;
-        Some(Change::Move(node, with_node_moved(sides, node, Some(side))))
+        Some(NetworkChange::Move(node, with_node_moved(sides, node, Some(side))))
     }
 
     fn sides(&self, scene: &Scene) -> Vec<Vec<NodeId>> {

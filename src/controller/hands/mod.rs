@@ -17,7 +17,7 @@ use std::rc::Rc;
 use faultline_play::{ActionFilter, Session};
 use faultline_sim::Input;
 
-pub use gesture::{Board, Change, Gesture};
+pub use gesture::{Board, Gesture, NetworkChange};
 pub use row::place_row;
 pub use verbs::{Verb, VerbKind, verbs};
 

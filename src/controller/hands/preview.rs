@@ -6,7 +6,7 @@ use faultline_picture::{Key, Mark, Paint, Point, Rect, text_metrics, xy};
 use faultline_sim::{NodeId, Scene, tr};
 
 use super::network::is_client;
-use super::{Board, Change, Gesture};
+use super::{Board, Gesture, NetworkChange};
 use crate::{join_phrases, to_sentence};
 
 const FONT_SIZE: f64 = 14.0;
@@ -33,7 +33,7 @@ impl Board {
         let mut marks = Marks::default();
         let Some(&pointer) = path.last() else { return Vec::new() };
         match gesture.filter(|it| it.inputs.is_ok()).map(|it| &it.change) {
-            Some(Change::Cut(a, b)) => {
+            Some(NetworkChange::Cut(a, b)) => {
                 for (_, wire) in
                     self.links.iter().filter(|(ends, _)| [(*a, *b), (*b, *a)].contains(ends))
                 {
@@ -42,7 +42,7 @@ impl Board {
                         .line(wire, Pen::new(Paint::Bad, 7.0).faded(0.6));
                 }
             }
-            Some(Change::Split(sides) | Change::Move(_, sides)) => {
+            Some(NetworkChange::Split(sides) | NetworkChange::Move(_, sides)) => {
                 self.draw_sides(&mut marks, (lab, scene), sides)
             }
             None => {}
@@ -139,13 +139,13 @@ impl Gesture {
     fn describe(&self, lab: &Lab) -> String {
         match (&self.inputs, &self.change) {
             (Err(why), _) => to_sentence(&lab.with_node_names(why)),
-            (Ok(_), Change::Cut(a, b)) => tr!(
+            (Ok(_), NetworkChange::Cut(a, b)) => tr!(
                 "Release to cut the link between {first} and {second}",
                 first = lab.node_in_sentence(*a),
                 second = lab.node_in_sentence(*b)
             ),
-            (Ok(_), Change::Split(_)) => tr!("Release to split the network").into(),
-            (Ok(_), Change::Move(node, _)) => {
+            (Ok(_), NetworkChange::Split(_)) => tr!("Release to split the network").into(),
+            (Ok(_), NetworkChange::Move(node, _)) => {
                 tr!("Release to move {node} to this side", node = lab.node_in_sentence(*node))
             }
         }

@@ -3,7 +3,7 @@
 use faultline_kit::scene::SceneExt;
 use faultline_play::Session;
 use faultline_play::explain::names::labels::input_label;
-use faultline_sim::stage::Request;
+use faultline_sim::stage::StagedRequest;
 use faultline_sim::view::{SceneLink, SceneNode};
 use faultline_sim::{Condition, Input, Latency, LinkSettings, MsgId, NodeId, Ppm, Scene, Span, tr};
 
@@ -199,7 +199,7 @@ impl List<'_> {
         self.add(Other, label, tr!("Duplicate message {number}"), Input::Duplicate(id));
     }
 
-    fn add_for_request(&mut self, Request { node, number, .. }: Request) {
+    fn add_for_request(&mut self, StagedRequest { node, number, .. }: StagedRequest) {
         let drop = Input::Fault(node, format!("drop {number}"));
         self.add(
             VerbKind::Drop,

@@ -5,7 +5,7 @@ use faultline_play::analysis::compare;
 use faultline_play::analysis::compare::pairs::find_pair;
 use faultline_play::script::{self, ScriptError};
 
-use super::{Block, Kind, buttons, error_in_line};
+use super::{Block, BlockKind, buttons, error_in_line};
 use crate::figure::Figure;
 use crate::lesson;
 use crate::prose::param_of_field;
@@ -59,25 +59,25 @@ fn read_with_lab(text: &str, labs: &[&'static Lab]) -> Result<(Block, &'static L
 fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, ScriptError> {
     let (block, lab) = read_with_lab(text, labs)?;
     let mut errors: Vec<ScriptError> = match (block.kind, block.content()) {
-        (Kind::Lesson, _) => lesson::check(&block.text, labs),
-        (Kind::Script, _) => {
+        (BlockKind::Lesson, _) => lesson::check(&block.text, labs),
+        (BlockKind::Script, _) => {
             script::review(&block.text, labs)?.findings.into_iter().map(|it| it.error).collect()
         }
-        (Kind::BuiltIn, Some(("compare", id))) => {
+        (BlockKind::BuiltIn, Some(("compare", id))) => {
             let compared: Vec<&'static Lab> = match find_pair(id) {
                 Some(pair) => pair.labs.iter().filter_map(|id| find_lab(id, labs)).collect(),
                 None => vec![lab],
             };
-            let request = compare::Request::read(id, &block.run, &compared);
+            let request = compare::ComparisonRequest::read(id, &block.run, &compared);
             let notices = request.map_or_else(|why| vec![why], |request| request.notices);
             notices.into_iter().map(|notice| block.error_in("run", notice)).collect()
         }
-        (Kind::BuiltIn, Some(("lab", _))) => block.script(lab).err().into_iter().collect(),
-        (Kind::BuiltIn, _) => Vec::new(),
+        (BlockKind::BuiltIn, Some(("lab", _))) => block.script(lab).err().into_iter().collect(),
+        (BlockKind::BuiltIn, _) => Vec::new(),
     };
 
     if errors.is_empty() && block.option("versus").is_some() {
-        let request = compare::Request::read(lab.id, &block.content_query(), &[lab]);
+        let request = compare::ComparisonRequest::read(lab.id, &block.content_query(), &[lab]);
         let problems = request.and_then(|it| pair_problems(&it)).unwrap_or_else(|why| vec![why]);
         errors.extend(problems.into_iter().map(|why| block.error_in("versus", why)));
     }
@@ -94,7 +94,7 @@ fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, Sc
 }
 
 /// Plays both runs of a pair. An action that only one of them can take would make the figure unfair.
-fn pair_problems(request: &compare::Request) -> Result<Vec<String>, String> {
+fn pair_problems(request: &compare::ComparisonRequest) -> Result<Vec<String>, String> {
     let mut runs = compare::Runs::open(request)?;
     while !runs.prepare(u64::MAX) {}
 

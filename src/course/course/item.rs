@@ -9,7 +9,7 @@ use crate::practice;
 
 /// A chapter in `docs/read`.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Reading {
+pub struct CourseChapter {
     /// Its folder in the site's `read`.
     pub name: &'static str,
     /// The title in English.
@@ -20,26 +20,26 @@ pub struct Reading {
     pub(super) labs: &'static [&'static str],
 }
 
-pub(super) static CHAPTERS: [Reading; 4] = [
-    Reading {
+pub(super) static CHAPTERS: [CourseChapter; 4] = [
+    CourseChapter {
         name: "faults",
         title: msg!("From fault to failure"),
         summary: msg!("Why does a bug sleep for months, then take the site down?"),
         labs: &["progression"],
     },
-    Reading {
+    CourseChapter {
         name: "overload",
         title: msg!("The art of giving up"),
         summary: msg!("Timeouts, retries, circuit breakers and load shedding."),
         labs: &["retry", "breaker", "shed"],
     },
-    Reading {
+    CourseChapter {
         name: "detection",
         title: msg!("Dead or just slow?"),
         summary: msg!("How to detect a failure when all you hear is silence."),
         labs: &["heartbeat", "swim", "detectors"],
     },
-    Reading {
+    CourseChapter {
         name: "leaders",
         title: msg!("Who is in charge?"),
         summary: msg!("Electing a leader with Bully and with Raft."),
@@ -60,7 +60,7 @@ pub enum Item {
     /// *Be the node* in the lab with this id.
     Practice(&'static str),
     /// A chapter, which is a static page.
-    Chapter(&'static Reading),
+    Chapter(&'static CourseChapter),
 }
 
 impl Item {

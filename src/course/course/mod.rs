@@ -15,7 +15,7 @@ mod text;
 use faultline_kit::Listing;
 use faultline_kit::catalogue::{self, Listed};
 
-pub use item::{Item, Reading};
+pub use item::{CourseChapter, Item};
 pub use notes::{Chapter, HEADINGS, notes_of};
 pub use passages::{Passage, Passages};
 pub use paths::{Group, PATHS, Path};

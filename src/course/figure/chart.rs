@@ -13,7 +13,7 @@ pub(super) const POINTS_MAX: u64 = 200;
 
 /// The recent values of a metric. The axes are known in advance, so that they stand still while the line grows.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chart {
+pub struct FigureChart {
     /// The metric with its label and its latest value.
     pub metric: Metric,
     /// The value at the top of the chart. At least 1.
@@ -25,21 +25,21 @@ pub struct Chart {
     pub(super) measure: Measure,
 }
 
-impl Chart {
+impl FigureChart {
     /// Creates an empty chart of a numeric reading.
     pub(super) fn new(
         name: &str,
         lab: &'static Lab,
         scene: &Scene,
         window: Span,
-    ) -> Result<Chart, String> {
+    ) -> Result<FigureChart, String> {
         let unknown = || format!("there is no metric `{name}`; there are {}", metric_names(scene));
         let measure = Measure::read(name, lab)
             .ok()
             .filter(|it| it.window == Window::Run)
             .ok_or_else(unknown)?;
         let metric = Metric { name: measure.label(lab), unit: measure.unit(), value: 0 };
-        Ok(Chart { metric, top: round_up(0), window, points: Vec::new(), measure })
+        Ok(FigureChart { metric, top: round_up(0), window, points: Vec::new(), measure })
     }
 
     /// Adds a run's present value, and raises the top of the chart if necessary.

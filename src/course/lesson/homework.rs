@@ -5,14 +5,14 @@ use faultline_play::script::clean;
 use super::submission::LessonRef;
 use super::{Lesson, Prompt};
 use crate::bullet::strip_bullet;
-use crate::practice::Request;
+use crate::practice::PracticeLine;
 
 /// Returns the text of a lesson without its solutions, failing attempts and evidence.
 ///
 /// An added line `homework SUM` identifies the full text by its checksum, so that submissions are graded against the
 /// full text. A round of *Be the node* instead takes its number from the learner's name.
 pub fn without_solutions(text: &str) -> String {
-    if let Ok(mut request) = Request::read(text) {
+    if let Ok(mut request) = PracticeLine::read(text) {
         request.number = None;
         return request.to_string();
     }

@@ -111,7 +111,7 @@ pub use screen::Screen;
 pub use validation::assigning::ErrorCheck;
 pub use validation::claims::{check, condition_errors, warnings};
 pub use validation::fairness::{GuessingStrategy, giveaway_warnings, shuffled_order};
-pub use view::{CardView, GoalView, MissedGoal, Outcome, QuestionView, SeedsView, TaskView};
+pub use view::{CardView, GoalView, MissedGoal, QuestionResult, QuestionView, SeedsView, TaskView};
 
 /// Maximum number of steps in a lesson. Longer material should be split into several lessons.
 pub const STEPS_MAX: usize = 7;
@@ -177,14 +177,14 @@ pub enum Prompt {
     /// None: the card only has text.
     Read,
     /// Answer a question.
-    Ask(Question),
+    Ask(LessonQuestion),
     /// Solve a task.
     Try(Task),
 }
 
 /// A multiple-choice question, usually a prediction that the run then confirms or refutes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Question {
+pub struct LessonQuestion {
     /// Line number in the lesson.
     pub line: usize,
     /// The question as written, before placeholders such as `{leader}` are expanded.

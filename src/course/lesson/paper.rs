@@ -7,7 +7,7 @@ use faultline_play::share::link::Link;
 use faultline_sim::{Span, StepIndex, Time};
 
 use super::judging::judge::{Attempt, answer_key, open_session, perform_all};
-use super::{Card, Lesson, Prompt, Question, Task};
+use super::{Card, Lesson, LessonQuestion, Prompt, Task};
 
 /// How long to run after a solution's last action, unless the task has a time limit.
 const SETTLE_TIME: Span = Span::from_secs(60);
@@ -124,7 +124,7 @@ pub fn paper_cards(lesson: &Lesson) -> Result<Vec<PaperCard>, (usize, String)> {
 
 fn paper_question(
     card: &Card,
-    question: &Question,
+    question: &LessonQuestion,
     asked: (StepIndex, Time),
 ) -> Result<PaperQuestion, String> {
     let key = answer_key(card, question)?;

@@ -8,7 +8,9 @@ use faultline_sim::{Span, StepIndex, Time};
 use serde::{Deserialize, Serialize};
 
 use super::playing::shift::{CAUSE_CARD, SHIFT_CARD};
-use super::submission::{CardWork, Key, TaskWork, TimedAction, Wording, Work, without_points};
+use super::submission::{
+    CardWork, LessonKey, TaskWork, TimedAction, Wording, Work, without_points,
+};
 use super::{Lesson, Prompt};
 use crate::course::Place;
 use crate::outage::{IssuedAction, ShiftLink};
@@ -98,7 +100,7 @@ impl Screen {
     }
 
     /// Returns the text to store beside `work`.
-    pub(crate) fn write(&self, task: &Key, work: &Work, wording: Option<Wording>) -> String {
+    pub(crate) fn write(&self, task: &LessonKey, work: &Work, wording: Option<Wording>) -> String {
         let graded = Screen::of(work).shown;
         let differences = (graded.keys().chain(self.shown.keys()))
             .filter(|card| graded.get(card) != self.shown.get(card))
@@ -118,7 +120,7 @@ impl Screen {
     }
 
     /// Reads the text that was stored beside `work`. Of a screen for another text of the task, only the step is used.
-    pub(crate) fn read(text: &str, task: &Key, work: &Work) -> Screen {
+    pub(crate) fn read(text: &str, task: &LessonKey, work: &Work) -> Screen {
         let (position, json) = text.split_once('\n').unwrap_or((text, ""));
         let stored = serde_json::from_str::<StoredScreen>(json).ok();
         let Some(stored) = stored.filter(|it| it.sum == task.about.sum) else {

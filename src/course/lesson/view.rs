@@ -46,12 +46,12 @@ pub struct QuestionView {
     /// The learner's choice, as an index into `offers`.
     pub chosen: Option<usize>,
     /// The result, once the run has reached the answer.
-    pub outcome: Option<Outcome>,
+    pub outcome: Option<QuestionResult>,
 }
 
 /// The result of an answered question.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Outcome {
+pub struct QuestionResult {
     /// Whether the learner's choice was right.
     pub is_right: bool,
     /// The text of the learner's choice.

@@ -83,7 +83,7 @@ pub struct Outage {
     /// The paragraphs of the runbook, which describes the system to the operator.
     pub runbook: Vec<String>,
     /// The charts of the dashboard.
-    pub charts: Vec<Chart>,
+    pub charts: Vec<OutageChart>,
     /// The rules that write the logs.
     pub log_rules: Vec<LogRule>,
     /// The script lines that the learner does not see. They inject the fault and post the messages in the incident
@@ -106,7 +106,7 @@ pub struct Outage {
 
 /// A chart of the dashboard.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chart {
+pub struct OutageChart {
     /// Line number in the outage file.
     pub line: usize,
     /// The chart's heading.

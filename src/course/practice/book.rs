@@ -5,7 +5,7 @@ use faultline_rulebook::keyed::{self, Field, Section};
 
 /// A kind of decision.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Decision {
+pub struct DecisionKind {
     /// The name by which mistakes refer to the decision.
     pub id: &'static str,
     /// The heading of the message or the timer.
@@ -43,7 +43,7 @@ pub struct Mistake {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Book {
     /// The kinds of decision.
-    pub decisions: Vec<Decision>,
+    pub decisions: Vec<DecisionKind>,
     /// The mistakes.
     pub mistakes: Vec<Mistake>,
     /// The id and the lines of each situation. One without a mistake only supplies look-alikes.
@@ -72,7 +72,7 @@ impl Book {
 
     fn add(&mut self, section: &Section<'static>) -> Result<(), String> {
         let id = section.heading.id;
-        let mut decision = Decision { id, ..Decision::default() };
+        let mut decision = DecisionKind { id, ..DecisionKind::default() };
         let mut mistake = Mistake { id, ..Mistake::default() };
         let mut script = Vec::new();
         for field in &section.fields {
@@ -122,7 +122,7 @@ impl Book {
         decisions.chain(self.mistakes.iter().flat_map(|it| [it.title, it.harm, it.otherwise]))
     }
 
-    pub(super) fn decision(&self, id: &str) -> &Decision {
+    pub(super) fn decision(&self, id: &str) -> &DecisionKind {
         self.decisions
             .iter()
             .find(|it| it.id == id)

@@ -14,7 +14,7 @@ use faultline_sim::practice::Facts;
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{StepIndex, Time};
 
-use super::{Book, Harm, Mistake, Question, Trap, situation};
+use super::{Book, BugEffect, Mistake, PracticeQuestion, Trap, situation};
 use crate::shuffle::shuffled;
 
 /// After this many draws without a question, the draws are fixed ones that the tests cover.
@@ -47,7 +47,7 @@ impl<'a> Deriver<'a> {
     }
 
     /// Returns a trap and another question. That is sometimes a trap too, so that guessing the opposite does not pay.
-    pub fn pair(&mut self, mistake: Mistake) -> Option<[Question; 2]> {
+    pub fn pair(&mut self, mistake: Mistake) -> Option<[PracticeQuestion; 2]> {
         let (first, trap) = self.persist(|it| it.trap(mistake))?;
         let (second, other) = match self.rng.below(3) {
             0 => self
@@ -56,7 +56,7 @@ impl<'a> Deriver<'a> {
             _ => (self.persist(|it| it.look_alike(&first.facts, trap.choice))?, None),
         };
 
-        Some([(first, Some(trap)), (second, other)].map(|(it, trap)| Question {
+        Some([(first, Some(trap)), (second, other)].map(|(it, trap)| PracticeQuestion {
             mistake,
             decision: self.book.decision(mistake.decision).clone(),
             script: Rc::unwrap_or_clone(it.script),
@@ -154,18 +154,18 @@ pub(super) fn start(script: &Script, is_recorded: bool) -> ScriptPlayer {
 }
 
 /// Returns the harm that only the run with the bug has.
-pub(super) fn harm(measure: &str, good: &dyn Run, bad: &dyn Run) -> Option<Harm> {
+pub(super) fn harm(measure: &str, good: &dyn Run, bad: &dyn Run) -> Option<BugEffect> {
     let figure = |run: &dyn Run| Some(run.metrics().iter().find(|it| it.name == measure)?.value);
     if let Some((with, without)) = figure(bad).zip(figure(good)) {
         return (with >= without + without.div_ceil(10).max(3))
-            .then_some(Harm::Worse { with, without });
+            .then_some(BugEffect::Worse { with, without });
     }
 
     let broken_at = |run: &dyn Run| {
         let violation = run.violations().iter().find(|it| it.invariant == measure);
         violation.map(|it| it.time).or((run.holds(measure) == Some(false)).then(|| run.now()))
     };
-    if broken_at(good).is_none() { broken_at(bad).map(Harm::At) } else { None }
+    if broken_at(good).is_none() { broken_at(bad).map(BugEffect::At) } else { None }
 }
 
 /// Counts the displayed values that differ.

@@ -3,7 +3,7 @@
 use faultline_play::{REPLAY_MAX, Script, Session};
 use faultline_sim::{Span, Time};
 
-use super::{Harm, Question, derive};
+use super::{BugEffect, PracticeQuestion, derive};
 
 /// The time between two moments at which the runs are compared.
 const SAMPLE_INTERVAL: Span = Span::from_ms(20);
@@ -17,14 +17,14 @@ pub struct VisibleHarm {
     /// The time of the moment.
     pub time: Time,
     /// The harm so far.
-    pub harm: Harm,
+    pub harm: BugEffect,
 }
 
-impl Question {
+impl PracticeQuestion {
     /// Moves the question to the like decision at which its harm occurs, if its own is harmless. The answer stays the
     /// same. Stored work names the original step, so only the question that is asked moves.
-    pub(super) fn moved_to_harm(self) -> Question {
-        let Some(Harm::At(harm)) = self.trap.map(|it| it.harm) else { return self };
+    pub(super) fn moved_to_harm(self) -> PracticeQuestion {
+        let Some(BugEffect::At(harm)) = self.trap.map(|it| it.harm) else { return self };
         let is_at_harm = |time: Time| time.0.abs_diff(harm.0) <= HARM_TOLERANCE.us();
         let rules = &self.decision.choices[self.answer].0;
 
@@ -42,7 +42,7 @@ impl Question {
                 && is_at_harm(run.now())
                 && rules.iter().any(|it| run.has_fired(it))
             {
-                return Question { step, time: run.now(), facts, ..self };
+                return PracticeQuestion { step, time: run.now(), facts, ..self };
             }
         }
     }
@@ -53,7 +53,7 @@ impl Question {
     /// only because of the mistake.
     pub fn visible_harm(&self) -> Option<VisibleHarm> {
         let harm = self.trap?.harm;
-        if let Harm::At(time) = harm {
+        if let BugEffect::At(time) = harm {
             return Some(VisibleHarm { time, harm });
         }
 

@@ -1,6 +1,6 @@
 //! *Be the node*: rounds of questions in which the learner decides for one node, and the lab's state machine judges.
 //!
-//! A [`Request`] determines a [`Round`], which is derived from the lab's [`Book`]. `lesson::read` wraps it in a lesson.
+//! A [`PracticeLine`] determines a [`Round`], which is derived from the lab's [`Book`]. `lesson::read` wraps it in a lesson.
 
 mod book;
 mod derive;
@@ -19,11 +19,11 @@ use faultline_sim::trace::Cause;
 use faultline_sim::{NodeId, StepIndex, Time, msg};
 
 use crate::shuffle::shuffled;
-pub use book::{Book, Decision, Mistake};
+pub use book::{Book, DecisionKind, Mistake};
 pub use harm::VisibleHarm;
 pub use order::asking_order;
 use request::error_at;
-pub use request::{Request, is_request, line_of};
+pub use request::{PracticeLine, is_request, line_of};
 
 /// The name of the mode.
 pub const TITLE: &str = msg!("Be the node");
@@ -41,31 +41,31 @@ pub const MISTAKES_MAX: usize = 5;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Round {
     /// What the round was generated from.
-    pub request: Request,
+    pub request: PracticeLine,
     /// The mistakes that the round asks about.
     pub mistakes: Vec<Mistake>,
     /// The questions in the order in which a submission numbers them. They are asked in another order.
-    pub questions: Vec<Question>,
+    pub questions: Vec<PracticeQuestion>,
     /// A question about another mistake, which separates the questions of a round that has only one.
-    spacer: Option<Question>,
+    spacer: Option<PracticeQuestion>,
 }
 
 /// A question as the learner meets it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Turn {
     /// The question that is asked.
-    pub question: Question,
+    pub question: PracticeQuestion,
     /// Its index in [`Round::questions`], or `None` if it is neither submitted nor graded.
     pub index: Option<usize>,
 }
 
 /// One step of a correct run, at which the learner decides.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Question {
+pub struct PracticeQuestion {
     /// The mistake that the question is about.
     pub mistake: Mistake,
     /// The kind of decision.
-    pub decision: Decision,
+    pub decision: DecisionKind,
     /// The run.
     pub script: Script,
     /// The step that decides.
@@ -86,12 +86,12 @@ pub struct Trap {
     /// The index of the choice.
     pub choice: usize,
     /// The consequence.
-    pub harm: Harm,
+    pub harm: BugEffect,
 }
 
 /// An outcome that occurs only with the bug.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Harm {
+pub enum BugEffect {
     /// An invariant breaks at this time, or a goal is missed when the run ends at this time.
     At(Time),
     /// A metric ends worse.
@@ -131,7 +131,7 @@ impl Round {
         labs: &[&'static Lab],
         number: Option<u64>,
     ) -> Result<Round, ScriptError> {
-        let request = Request::read(text)?;
+        let request = PracticeLine::read(text)?;
         let lab = labs
             .iter()
             .find(|it| it.id == request.lab)
@@ -206,7 +206,7 @@ impl Mistake {
     }
 }
 
-impl Question {
+impl PracticeQuestion {
     /// Replays the correct run, and describes the decision in the current language.
     pub fn wording(&self) -> Wording {
         let mut player = derive::start(&self.script, false);

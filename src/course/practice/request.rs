@@ -12,7 +12,7 @@ const TEXT_MAX: usize = 10_000;
 
 /// A parsed line. Its mistakes are checked only once the lab is loaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Request {
+pub struct PracticeLine {
     /// The lab's id.
     pub lab: &'static str,
     /// The id of each mistake, with its line and column. If there are none, the number chooses them.
@@ -49,9 +49,9 @@ pub(super) fn error_at((line, column): (usize, usize), message: String) -> Scrip
     ScriptError::new(line, column, message)
 }
 
-impl Request {
+impl PracticeLine {
     /// Parses a line that begins with `practice`.
-    pub fn read(text: &str) -> Result<Request, ScriptError> {
+    pub fn read(text: &str) -> Result<PracticeLine, ScriptError> {
         if text.len() > TEXT_MAX || !is_request(text) {
             return Err(error_at(
                 (1, 1),
@@ -68,7 +68,7 @@ impl Request {
             ));
         };
 
-        let mut request = Request { lab: lab.id, mistakes: Vec::new(), number: Some(1) };
+        let mut request = PracticeLine { lab: lab.id, mistakes: Vec::new(), number: Some(1) };
         while let Some((word, at)) = words.next() {
             if word == "number" {
                 let value = words.next().unwrap_or_default().0;
@@ -104,7 +104,7 @@ impl Request {
     }
 }
 
-impl fmt::Display for Request {
+impl fmt::Display for PracticeLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mistakes: String = self.mistakes.iter().flat_map(|it| [" ", &it.0]).collect();
         write!(

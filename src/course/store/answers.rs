@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Desk, Entry, Key, Store};
+use super::{Desk, Entry, Store, StoreKey};
 use crate::lesson::submission::{self, Restored, Submission, restore};
 
 /// Returns whether both copies have the same answers and actions.
@@ -19,8 +19,8 @@ impl Store {
     pub fn read_work(
         &mut self,
         desk: Desk,
-        key: Key,
-        task: &Rc<submission::Key>,
+        key: StoreKey,
+        task: &Rc<submission::LessonKey>,
     ) -> (Entry, Restored) {
         let latest = self.get(desk, &key);
         let restored = restore(task, latest.as_deref(), &self.versions(desk, &key));

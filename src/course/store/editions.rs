@@ -3,16 +3,16 @@
 
 use std::rc::Rc;
 
-use super::{Desk, Key, Store};
+use super::{Desk, Store, StoreKey};
 use crate::course::Place;
 use crate::lesson::Screen;
 use crate::lesson::submission::{self, Submission, Work, saved_work};
 
 impl Store {
     /// Returns the keys of the answers to the other texts of the lesson whose answers have this key.
-    pub(super) fn other_editions(&self, desk: Desk, key: &Key) -> Vec<Key> {
+    pub(super) fn other_editions(&self, desk: Desk, key: &StoreKey) -> Vec<StoreKey> {
         let Some(edition) = key.edition() else { return Vec::new() };
-        let is_other = |other: &Key| {
+        let is_other = |other: &StoreKey| {
             other.edition().is_some_and(|it| it.is_of_same_lesson(&edition)) && other != key
         };
 
@@ -21,7 +21,12 @@ impl Store {
     }
 
     /// Gives a text that has no work yet the work on the questions and tasks that its other texts share with it.
-    pub(super) fn carry_work_over(&mut self, desk: Desk, key: &Key, task: &Rc<submission::Key>) {
+    pub(super) fn carry_work_over(
+        &mut self,
+        desk: Desk,
+        key: &StoreKey,
+        task: &Rc<submission::LessonKey>,
+    ) {
         let has_work = |text: String| Submission::from_saved(&text).is_none_or(|it| !it.is_empty());
         if self.get(desk, key).is_some_and(has_work) {
             return;
@@ -66,11 +71,11 @@ impl Store {
     }
 
     /// Copies a program. Each side is the key of the answers to a text, and the index of a card.
-    fn carry_program_over(&mut self, desk: Desk, from: (&Key, usize), to: (&Key, usize)) {
+    fn carry_program_over(&mut self, desk: Desk, from: (&StoreKey, usize), to: (&StoreKey, usize)) {
         let name = self.name_of(desk);
         for learner in [None, name.as_deref()] {
             let [from, to] = [from, to]
-                .map(|(key, card)| Some(Key::program(&key.edition()?.task(), learner, card)));
+                .map(|(key, card)| Some(StoreKey::program(&key.edition()?.task(), learner, card)));
             if let Some(text) = from.and_then(|it| self.get(desk, &it))
                 && let Some(to) = to
             {

@@ -11,7 +11,7 @@ const VERSIONS: &str = "versions of ";
 
 /// Names one stored value on a desk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Key {
+pub struct StoreKey {
     name: String,
     kind: Kind,
 }
@@ -71,79 +71,79 @@ impl Edition<'_> {
     }
 }
 
-impl Key {
+impl StoreKey {
     /// The path that the learner follows.
-    pub fn path() -> Key {
-        Key::new(Kind::Note, "path".into())
+    pub fn path() -> StoreKey {
+        StoreKey::new(Kind::Note, "path".into())
     }
 
     /// The item on which the learner worked last.
-    pub fn latest() -> Key {
-        Key::new(Kind::Note, "latest".into())
+    pub fn latest() -> StoreKey {
+        StoreKey::new(Kind::Note, "latest".into())
     }
 
     /// The mark of a finished item.
-    pub fn done(item: &str) -> Key {
-        Key::new(Kind::Note, format!("done-{item}"))
+    pub fn done(item: &str) -> StoreKey {
+        StoreKey::new(Kind::Note, format!("done-{item}"))
     }
 
     /// The mark of a mastered item.
-    pub fn mastered(item: &str) -> Key {
-        Key::new(Kind::Note, format!("mastered-{item}"))
+    pub fn mastered(item: &str) -> StoreKey {
+        StoreKey::new(Kind::Note, format!("mastered-{item}"))
     }
 
     /// Whether the learner avoided a mistake in the last round that asked about it.
-    pub fn practice(lab: &str, mistake: &str) -> Key {
-        Key::new(Kind::Note, format!("practice-{lab}-{mistake}"))
+    pub fn practice(lab: &str, mistake: &str) -> StoreKey {
+        StoreKey::new(Kind::Note, format!("practice-{lab}-{mistake}"))
     }
 
     /// The route of the round of *Be the node* that the learner has begun in a lab, until it is finished.
-    pub fn unfinished_round(lab: &str) -> Key {
-        Key::new(Kind::Note, format!("practice-{lab}"))
+    pub fn unfinished_round(lab: &str) -> StoreKey {
+        StoreKey::new(Kind::Note, format!("practice-{lab}"))
     }
 
     /// The name that a frame's last submission had.
-    pub fn submitted_name() -> Key {
-        Key::new(Kind::Note, "name".into())
+    pub fn submitted_name() -> StoreKey {
+        StoreKey::new(Kind::Note, "name".into())
     }
 
     /// The learner's answers and actions in a task.
-    pub fn answers(task: &str, assignment: Assignment) -> Key {
-        Key::new(Kind::Answers, format!("lesson-{task}{}", assignment.suffix()))
+    pub fn answers(task: &str, assignment: Assignment) -> StoreKey {
+        StoreKey::new(Kind::Answers, format!("lesson-{task}{}", assignment.suffix()))
     }
 
     /// The screen with which a task resumes.
-    pub fn position(task: &str, assignment: Assignment) -> Key {
-        Key::answers(task, assignment).position_of_answers()
+    pub fn position(task: &str, assignment: Assignment) -> StoreKey {
+        StoreKey::answers(task, assignment).position_of_answers()
     }
 
     /// The program or design that last ran on a card. An assigned task has its own, under the learner's name.
-    pub fn program(task: &str, learner: Option<&str>, card: usize) -> Key {
+    pub fn program(task: &str, learner: Option<&str>, card: usize) -> StoreKey {
         let learner = learner.map(|name| format!("@{}", name.to_lowercase())).unwrap_or_default();
-        Key::new(Kind::Text, format!("lesson-{task}{learner}-program-{card}"))
+        StoreKey::new(Kind::Text, format!("lesson-{task}{learner}-program-{card}"))
     }
 
     /// The edits of the text `base`. `subject` is the id of its lab, or another word for its kind.
-    pub fn draft(subject: &str, base: &str) -> Key {
-        Key::new(Kind::Text, format!("draft {subject} {}", checksum(base)))
+    pub fn draft(subject: &str, base: &str) -> StoreKey {
+        StoreKey::new(Kind::Text, format!("draft {subject} {}", checksum(base)))
     }
 
     /// The program or design that last ran in a lab, in place of the text `initial`.
-    pub fn last_text(lab: &str, initial: &str) -> Key {
-        Key::new(Kind::Text, format!("last text {lab} {}", checksum(initial)))
+    pub fn last_text(lab: &str, initial: &str) -> StoreKey {
+        StoreKey::new(Kind::Text, format!("last text {lab} {}", checksum(initial)))
     }
 
     /// The settings with which a lab's last text ran.
-    pub fn last_setup(lab: &str) -> Key {
-        Key::new(Kind::Note, format!("last setup {lab}"))
+    pub fn last_setup(lab: &str) -> StoreKey {
+        StoreKey::new(Kind::Note, format!("last setup {lab}"))
     }
 
-    fn new(kind: Kind, name: String) -> Key {
-        Key { name, kind }
+    fn new(kind: Kind, name: String) -> StoreKey {
+        StoreKey { name, kind }
     }
 
     /// Recognizes a key of work. The browser's storage also has preferences, and the keys of other applications.
-    pub(super) fn parse(name: &str) -> Option<Key> {
+    pub(super) fn parse(name: &str) -> Option<StoreKey> {
         let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|it| name.starts_with(it));
         let kind = if let Some(text) = name.strip_prefix(VERSIONS) {
             (is_text(text) || is_answers(text)).then_some(Kind::Versions)?
@@ -157,7 +157,7 @@ impl Key {
             return None;
         };
 
-        Some(Key::new(kind, name.into()))
+        Some(StoreKey::new(kind, name.into()))
     }
 
     pub(super) fn name(&self) -> &str {
@@ -169,12 +169,12 @@ impl Key {
     }
 
     /// Returns the key of the same program under another name, if this key has a name and `owner` returns one.
-    pub(super) fn with_owner(&self, owner: impl FnOnce() -> Option<String>) -> Option<Key> {
+    pub(super) fn with_owner(&self, owner: impl FnOnce() -> Option<String>) -> Option<StoreKey> {
         let program = self.name.strip_prefix(VERSIONS).unwrap_or(&self.name);
         let (_, name) = before_program(program)?.split_once('@')?;
         let name =
             self.name.replacen(&format!("@{name}"), &format!("@{}", owner()?.to_lowercase()), 1);
-        Some(Key::new(self.kind, name))
+        Some(StoreKey::new(self.kind, name))
     }
 
     /// Returns the text to which answers belong, unless their task is built in.
@@ -187,17 +187,17 @@ impl Key {
         })
     }
 
-    pub(super) fn position_of_answers(&self) -> Key {
+    pub(super) fn position_of_answers(&self) -> StoreKey {
         let free = self.name.strip_suffix(Assignment::Free.suffix());
-        Key::new(Kind::Note, free.map_or_else(|| format!("{}-step", self.name), String::from))
+        StoreKey::new(Kind::Note, free.map_or_else(|| format!("{}-step", self.name), String::from))
     }
 
-    pub(super) fn versions(&self) -> Key {
-        Key::new(Kind::Versions, format!("{VERSIONS}{}", self.name))
+    pub(super) fn versions(&self) -> StoreKey {
+        StoreKey::new(Kind::Versions, format!("{VERSIONS}{}", self.name))
     }
 
-    pub(super) fn text_of_versions(&self) -> Key {
-        Key::new(Kind::Text, self.name[VERSIONS.len()..].into())
+    pub(super) fn text_of_versions(&self) -> StoreKey {
+        StoreKey::new(Kind::Text, self.name[VERSIONS.len()..].into())
     }
 }
 

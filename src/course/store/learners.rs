@@ -3,7 +3,7 @@
 //! All work lies on a desk, and a name only labels a desk. A new name labels the one desk that has none, so entering it
 //! moves nothing, and a tab that has not noticed yet still writes to the right place.
 
-use super::{Key, Store};
+use super::{Store, StoreKey};
 use crate::lesson::submission::normalize_name;
 
 /// The key of the list: the current desk's number, and then one line for each desk with its name.
@@ -15,12 +15,12 @@ pub struct Desk(pub(super) usize);
 
 impl Desk {
     /// Returns the storage's key for a value on this desk.
-    pub(super) fn place(self, key: &Key) -> String {
+    pub(super) fn place(self, key: &StoreKey) -> String {
         self.prefix() + key.name()
     }
 
-    pub(super) fn key_at(self, place: &str) -> Option<Key> {
-        Key::parse(place.strip_prefix(&self.prefix())?)
+    pub(super) fn key_at(self, place: &str) -> Option<StoreKey> {
+        StoreKey::parse(place.strip_prefix(&self.prefix())?)
     }
 
     /// The first desk has the keys of the releases that had no others.
@@ -110,7 +110,7 @@ impl Store {
     }
 
     /// Moves a value to its place on a desk, and removes it from its old place once it is stored there.
-    fn transfer_value(&mut self, from: Desk, to: Desk, key: &Key, value: &str) {
+    fn transfer_value(&mut self, from: Desk, to: Desk, key: &StoreKey, value: &str) {
         let old_place = from.place(key);
         if self.add(to, key, value) && old_place != self.place(to, key) {
             self.memory.remove(&old_place);

@@ -30,7 +30,7 @@ mod review;
 mod task;
 mod transfer;
 
-pub use key::{Assignment, Key};
+pub use key::{Assignment, StoreKey};
 pub use learners::Desk;
 pub use memory::Storage;
 pub use review::{LessonReview, Mistakes};
@@ -54,7 +54,7 @@ pub struct Store {
 #[derive(Clone, Debug)]
 pub struct Entry {
     desk: Desk,
-    key: Key,
+    key: StoreKey,
     known: Option<String>,
     /// The number of other versions when the value was read.
     version_count: usize,
@@ -62,7 +62,7 @@ pub struct Entry {
 
 impl Entry {
     /// Returns an entry for a page that got its value from elsewhere, such as a link.
-    pub fn assumed(desk: Desk, key: Key, value: Option<&str>) -> Entry {
+    pub fn assumed(desk: Desk, key: StoreKey, value: Option<&str>) -> Entry {
         Entry { desk, key, known: value.map(String::from), version_count: 0 }
     }
 
@@ -72,7 +72,7 @@ impl Entry {
     }
 
     /// Returns the key.
-    pub fn key(&self) -> &Key {
+    pub fn key(&self) -> &StoreKey {
         &self.key
     }
 }
@@ -102,24 +102,24 @@ impl Store {
     }
 
     /// Returns a stored value.
-    pub fn get(&self, desk: Desk, key: &Key) -> Option<String> {
+    pub fn get(&self, desk: Desk, key: &StoreKey) -> Option<String> {
         self.memory.get(&self.place(desk, key))
     }
 
     /// Stores a mark or a position, of which the latest counts. Returns false if the storage has refused it.
-    pub fn note(&mut self, desk: Desk, key: &Key, value: &str) -> bool {
+    pub fn note(&mut self, desk: Desk, key: &StoreKey, value: &str) -> bool {
         debug_assert_eq!(key.kind(), Kind::Note);
         self.memory.set(&self.place(desk, key), value)
     }
 
     /// Removes a mark or a position.
-    pub fn remove_note(&mut self, desk: Desk, key: &Key) {
+    pub fn remove_note(&mut self, desk: Desk, key: &StoreKey) {
         debug_assert_eq!(key.kind(), Kind::Note);
         self.memory.remove(&self.place(desk, key));
     }
 
     /// Reads answers or a text, in order to change them.
-    pub fn read(&self, desk: Desk, key: Key) -> Entry {
+    pub fn read(&self, desk: Desk, key: StoreKey) -> Entry {
         let version_count = self.versions(desk, &key).len();
         Entry { desk, known: self.get(desk, &key), key, version_count }
     }
@@ -161,12 +161,13 @@ impl Store {
     }
 
     /// Deletes work, unless its desk has a name.
-    pub fn start_over(&mut self, desk: Desk, keys: &[Key]) {
+    pub fn start_over(&mut self, desk: Desk, keys: &[StoreKey]) {
         if self.name_of(desk).is_some() {
             return;
         }
 
-        let editions: Vec<Key> = keys.iter().flat_map(|it| self.other_editions(desk, it)).collect();
+        let editions: Vec<StoreKey> =
+            keys.iter().flat_map(|it| self.other_editions(desk, it)).collect();
         for key in keys.iter().chain(&editions) {
             self.memory.remove(&self.place(desk, key));
             self.memory.remove(&self.place(desk, &key.versions()));
@@ -174,13 +175,13 @@ impl Store {
     }
 
     /// Returns the texts that the text under this key has replaced without being made from them, oldest first.
-    pub fn versions(&self, desk: Desk, key: &Key) -> Vec<String> {
+    pub fn versions(&self, desk: Desk, key: &StoreKey) -> Vec<String> {
         let list = self.get(desk, &key.versions()).unwrap_or_default();
         list.split_terminator(VERSION_SEPARATOR).map(String::from).collect()
     }
 
     /// Adds a text to the [versions](Store::versions) of a key.
-    pub fn keep_version(&mut self, desk: Desk, key: &Key, text: &str) {
+    pub fn keep_version(&mut self, desk: Desk, key: &StoreKey, text: &str) {
         let mut versions = self.versions(desk, key);
         let text = text.replace(VERSION_SEPARATOR, "");
         if !text.trim().is_empty() && !versions.contains(&text) {
@@ -190,7 +191,7 @@ impl Store {
     }
 
     /// Removes a text from the [versions](Store::versions) of a key.
-    pub fn discard_version(&mut self, desk: Desk, key: &Key, text: &str) {
+    pub fn discard_version(&mut self, desk: Desk, key: &StoreKey, text: &str) {
         let mut versions = self.versions(desk, key);
         versions.retain(|it| it != text);
 
@@ -203,7 +204,7 @@ impl Store {
     }
 
     /// Adds work from elsewhere to a desk, and loses nothing that the desk has. Returns false if the storage is full.
-    pub fn add(&mut self, desk: Desk, key: &Key, value: &str) -> bool {
+    pub fn add(&mut self, desk: Desk, key: &StoreKey, value: &str) -> bool {
         match key.kind() {
             Kind::Note => self.get(desk, key).is_some() || self.note(desk, key, value),
             Kind::Answers | Kind::Text => {
@@ -219,13 +220,13 @@ impl Store {
     }
 
     /// Returns the storage's key for a value. A program is stored under its desk's name, however the caller spells it.
-    fn place(&self, desk: Desk, key: &Key) -> String {
+    fn place(&self, desk: Desk, key: &StoreKey) -> String {
         let owned = key.with_owner(|| self.name_of(desk));
         desk.place(owned.as_ref().unwrap_or(key))
     }
 
     /// Returns everything on a desk.
-    fn contents(&self, desk: Desk) -> Vec<(Key, String)> {
+    fn contents(&self, desk: Desk) -> Vec<(StoreKey, String)> {
         let places = self.memory.places();
         let keys = places.iter().filter_map(|place| desk.key_at(place));
         keys.filter_map(|key| self.memory.get(&desk.place(&key)).map(|it| (key, it))).collect()

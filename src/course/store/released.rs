@@ -7,7 +7,7 @@ use faultline_sim::SharedSort;
 
 use super::key::{Kind, before_program};
 use super::learners::LEARNERS;
-use super::{Desk, Key, Store};
+use super::{Desk, Store, StoreKey};
 use crate::lesson::submission::Submission;
 
 /// The releases that stored the last submission's name under a key of its own.
@@ -18,7 +18,7 @@ struct Move {
     from: String,
     /// The learner's name, which is in lower case unless it comes from answers. It is empty for work without one.
     name: String,
-    key: Key,
+    key: StoreKey,
     value: String,
 }
 
@@ -63,8 +63,8 @@ impl Store {
     /// Returns the name of the last submission. Other applications of the same origin may use its key, so it counts
     /// only beside the answers of a release that wrote it.
     fn released_name(&self) -> Option<String> {
-        let name = self.get(Desk(0), &Key::submitted_name())?;
-        let is_released = |(key, value): &(Key, String)| {
+        let name = self.get(Desk(0), &StoreKey::submitted_name())?;
+        let is_released = |(key, value): &(StoreKey, String)| {
             key.kind() == Kind::Answers
                 && Submission::from_saved(value).is_some_and(|answers| {
                     RELEASES_WITH_NAME_KEY.iter().any(|it| answers.version.starts_with(it))
@@ -80,7 +80,7 @@ impl Store {
     }
 
     fn share_nameless_work(&mut self, desk_count: usize) {
-        let is_shared = |key: &Key| {
+        let is_shared = |key: &StoreKey| {
             let is_mark = ["done-", "mastered-"].iter().any(|it| key.name().starts_with(it));
             is_mark || key.kind() == Kind::Text && !key.name().contains('@')
         };
@@ -103,10 +103,10 @@ impl Store {
         let stored = self.memory.get(place)?;
         let (key, draft) = if let Some(lab) = lab {
             let (checksum, draft) = stored.split_once('\n')?;
-            (Key::parse(&format!("draft {lab} {checksum}"))?, draft)
+            (StoreKey::parse(&format!("draft {lab} {checksum}"))?, draft)
         } else {
             let (base, draft) = stored.split_once('\0')?;
-            (Key::draft("system", base), draft)
+            (StoreKey::draft("system", base), draft)
         };
         Some(Move { from: place.into(), name: String::new(), key, value: draft.into() })
     }
@@ -131,7 +131,7 @@ impl Store {
         Some(Move {
             from: place.into(),
             name,
-            key: Key::parse(key)?,
+            key: StoreKey::parse(key)?,
             value: self.memory.get(place)?,
         })
     }

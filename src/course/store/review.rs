@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_kit::Lab;
 use faultline_kit::catalogue::Listed;
 
-use super::{Assignment, Key, Store};
+use super::{Assignment, Store, StoreKey};
 use crate::course::Place;
 use crate::lesson::submission::{self, CardWork, LessonRef, Submission, Work, restore};
 use crate::lesson::{self, Lesson, Prompt, displayed};
@@ -58,13 +58,13 @@ impl LessonReview {
 
 impl Mistakes {
     /// Returns the indexes of the cards on which the work has a mistake.
-    pub fn cards(key: &submission::Key, work: &Work, is_finished: bool) -> Vec<usize> {
+    pub fn cards(key: &submission::LessonKey, work: &Work, is_finished: bool) -> Vec<usize> {
         let all = Mistakes::of_each_card(key, work, is_finished).enumerate();
         all.filter(|(_, it)| *it != Mistakes::default()).map(|(card, _)| card).collect()
     }
 
     fn of_each_card(
-        key: &submission::Key,
+        key: &submission::LessonKey,
         work: &Work,
         is_finished: bool,
     ) -> impl Iterator<Item = Mistakes> {
@@ -93,17 +93,17 @@ impl Mistakes {
         assignment: Assignment,
         store: &Store,
     ) -> Option<Mistakes> {
-        let place = Key::answers(&about.id, assignment);
+        let place = StoreKey::answers(&about.id, assignment);
         let latest = store.get(store.desk(), &place)?;
 
         let seed = Submission::from_saved(&latest).and_then(|it| it.about.seed);
         let lesson = seed.map_or_else(|| lesson.clone(), |seed| lesson.clone().with_seed(seed));
-        let key = Rc::new(submission::Key::new(LessonRef { seed, ..about.clone() }, lesson));
+        let key = Rc::new(submission::LessonKey::new(LessonRef { seed, ..about.clone() }, lesson));
         let work = restore(&key, Some(&latest), &store.versions(store.desk(), &place)).work;
 
         let position = store.get(store.desk(), &place.position_of_answers());
         let is_finished = position.is_some_and(|it| Place::of_position(&it).is_done)
-            || store.get(store.desk(), &Key::done(&about.id)).is_some();
+            || store.get(store.desk(), &StoreKey::done(&about.id)).is_some();
 
         let mut total = Mistakes::default();
         for found in Mistakes::of_each_card(&key, &work, is_finished) {

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use super::{Desk, Entry, Key, Store};
+use super::{Desk, Entry, Store, StoreKey};
 use crate::lesson::Screen;
-use crate::lesson::submission::{self, Change, Wording, Work, saved_work};
+use crate::lesson::submission::{self, Invalidation, Wording, Work, saved_work};
 
 /// A task as the learner left it.
 #[derive(Debug)]
@@ -16,12 +16,17 @@ pub struct StoredTask {
     /// The state of the page.
     pub screen: Screen,
     /// Why the learner has to repeat something, until they have.
-    pub change: Option<Change>,
+    pub change: Option<Invalidation>,
 }
 
 impl Store {
     /// Reads the task whose answers have this key.
-    pub fn read_task(&mut self, desk: Desk, key: Key, task: &Rc<submission::Key>) -> StoredTask {
+    pub fn read_task(
+        &mut self,
+        desk: Desk,
+        key: StoreKey,
+        task: &Rc<submission::LessonKey>,
+    ) -> StoredTask {
         self.carry_work_over(desk, &key, task);
         let position = self.get(desk, &key.position_of_answers());
         let (entry, restored) = self.read_work(desk, key, task);
@@ -39,7 +44,7 @@ impl Store {
         &mut self,
         entry: &mut Entry,
         name: &str,
-        task: &submission::Key,
+        task: &submission::LessonKey,
         work: &Work,
         screen: &Screen,
     ) -> bool {

@@ -11,7 +11,7 @@ use faultline_play::script::{TEXT_MAX, TEXT_MAX_LABEL};
 use faultline_sim::tr;
 
 use super::key::{Kind, checksum};
-use super::{Key, Store, answers};
+use super::{Store, StoreKey, answers};
 use crate::course::{Path, Record};
 use crate::lesson::SavedState;
 use crate::lesson::submission::normalize_name;
@@ -26,7 +26,7 @@ const CHECKSUM: &str = "checksum";
 #[derive(Debug)]
 pub struct Transfer {
     name: Option<String>,
-    contents: Vec<(Key, String)>,
+    contents: Vec<(StoreKey, String)>,
 }
 
 impl Transfer {
@@ -36,7 +36,9 @@ impl Transfer {
         for (key, value) in &self.contents {
             state.0.insert(key.name().into(), value.clone());
         }
-        state.0.extend(self.name.clone().map(|name| (Key::submitted_name().name().into(), name)));
+        state
+            .0
+            .extend(self.name.clone().map(|name| (StoreKey::submitted_name().name().into(), name)));
 
         state.0.insert(CHECKSUM.into(), checksum_of(&state));
 
@@ -77,9 +79,9 @@ impl Transfer {
         let SavedState(mut values) = state.ok_or_else(|| {
             tr!("the lines that begin with “[work” are incomplete: copy the whole text again")
         })?;
-        let name = values.remove(Key::submitted_name().name());
+        let name = values.remove(StoreKey::submitted_name().name());
         let contents =
-            values.into_iter().filter_map(|(key, value)| Some((Key::parse(&key)?, value)));
+            values.into_iter().filter_map(|(key, value)| Some((StoreKey::parse(&key)?, value)));
         Ok(Some(Transfer { name, contents: contents.collect() }))
     }
 }
@@ -149,7 +151,7 @@ impl Store {
 }
 
 /// Returns whether another application of the same origin may have written one of the two keys without a prefix.
-fn is_foreign(key: &Key, value: &str) -> bool {
-    *key == Key::path() && Path::find(value).is_none()
-        || *key == Key::latest() && Record::items().all(|it| it.id() != value)
+fn is_foreign(key: &StoreKey, value: &str) -> bool {
+    *key == StoreKey::path() && Path::find(value).is_none()
+        || *key == StoreKey::latest() && Record::items().all(|it| it.id() != value)
 }

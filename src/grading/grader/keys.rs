@@ -11,7 +11,9 @@ use serde::{Deserialize, Serialize};
 use faultline_course::lesson::submission::revision::{
     choice_texts, has_same_goals, has_same_runs, with_revised_choices,
 };
-use faultline_course::lesson::submission::{CardWork, Key, LessonRef, Submission, Work, slug};
+use faultline_course::lesson::submission::{
+    CardWork, LessonKey, LessonRef, Submission, Work, slug,
+};
 use faultline_course::lesson::{Release, earlier_texts, listed, outline, read, text_of};
 use faultline_course::practice;
 
@@ -72,10 +74,10 @@ pub(super) enum Basis {
 
 /// A submission's work, and the key for its replay.
 pub(super) struct Marking {
-    pub key: Rc<Key>,
+    pub key: Rc<LessonKey>,
     pub basis: Basis,
     /// The key of the student's own text, if that is known.
-    pub own_key: Option<Rc<Key>>,
+    pub own_key: Option<Rc<LessonKey>>,
     /// The work as it was submitted.
     pub work: Work,
     /// The work with each answer moved to the same choice in the key.
@@ -92,7 +94,7 @@ pub(super) struct Keys {
     /// In the order in which they were named.
     pub lessons: Vec<NamedLesson>,
     /// By text and seed.
-    cache: BTreeMap<(String, Option<u64>), Rc<Key>>,
+    cache: BTreeMap<(String, Option<u64>), Rc<LessonKey>>,
 }
 
 impl Keys {
@@ -121,7 +123,7 @@ impl Keys {
         labs: &[&'static Lab],
     ) -> Result<Marking, String> {
         let about = &submission.about;
-        let unchanged = |key: Rc<Key>, basis: Basis| {
+        let unchanged = |key: Rc<LessonKey>, basis: Basis| {
             let work = submission.work(&key.lesson)?;
             Ok::<_, String>(Marking {
                 title: key.lesson.title.clone(),
@@ -178,7 +180,7 @@ impl Keys {
         text: &str,
         about: &LessonRef,
         labs: &[&'static Lab],
-    ) -> Result<Rc<Key>, String> {
+    ) -> Result<Rc<LessonKey>, String> {
         let name = (text.to_string(), about.seed);
         if let Some(key) = self.cache.get(&name) {
             return Ok(key.clone());
@@ -186,7 +188,7 @@ impl Keys {
 
         let lesson = read(text, labs).map_err(|why| format!("the lesson `{}`: {why}", about.id))?;
         let lesson = about.seed.into_iter().fold(lesson, |lesson, seed| lesson.with_seed(seed));
-        let key = Rc::new(Key::new(about.clone(), lesson));
+        let key = Rc::new(LessonKey::new(about.clone(), lesson));
         self.cache.insert(name, key.clone());
         Ok(key)
     }
@@ -212,7 +214,11 @@ impl Marking {
 }
 
 /// Fits a submission to a correction of the student's text. Returns `None` if that has other runs or choices.
-fn corrected(submission: &Submission, key: &Rc<Key>, own_key: Option<Rc<Key>>) -> Option<Marking> {
+fn corrected(
+    submission: &Submission,
+    key: &Rc<LessonKey>,
+    own_key: Option<Rc<LessonKey>>,
+) -> Option<Marking> {
     let work = submission.work(&key.lesson).ok()?;
     let texts = match &own_key {
         Some(own) if has_same_runs(&own.lesson, &key.lesson) => choice_texts(&work, own)?,

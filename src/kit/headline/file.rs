@@ -30,7 +30,7 @@ pub struct Entry {
     /// The headline's priority over the other candidates.
     pub priority: Priority,
     /// How the words relate to a failure. If this is `None`, the headline is not shown while users are not served.
-    pub harm: Option<Harm>,
+    pub harm: Option<HarmWording>,
     /// Whether the words describe a lasting state, and so do not have to expire once all faults are over.
     pub is_lasting: bool,
     say: Template,
@@ -43,7 +43,7 @@ pub struct Entry {
 
 /// How a headline that can be shown during a failure says that users are not served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Harm {
+pub enum HarmWording {
     /// Its own words say so.
     Stated,
     /// The count says so, or else a sentence that follows its words.
@@ -119,8 +119,8 @@ impl Entry {
         };
         let harm = match value("harm") {
             None => None,
-            Some("stated") => Some(Harm::Stated),
-            Some("added") => Some(Harm::Added),
+            Some("stated") => Some(HarmWording::Stated),
+            Some("added") => Some(HarmWording::Added),
             Some(_) => return invalid("has a `harm:` that is neither `stated` nor `added`"),
         };
         let (Some(say), Some(_)) = (value("say"), value("true")) else {

@@ -7,6 +7,6 @@ mod file;
 mod obstacle;
 mod sentence;
 
-pub use file::{Entry, Harm, HeadlineFile};
+pub use file::{Entry, HarmWording, HeadlineFile};
 pub use obstacle::Obstacle;
 pub use sentence::Sentence;

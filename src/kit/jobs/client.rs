@@ -5,7 +5,7 @@
 
 use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Span, Time, Value, exactly, msg};
 
-use super::message::{Answer, JobMsg, JobTimer, Request, StorageWrite, TaskId};
+use super::message::{JobAnswer, JobMsg, JobRequest, JobTimer, StorageWrite, TaskId};
 use super::rules::reasons;
 use super::{Job, JobProtocol, Jobs, node_index};
 use crate::fire;
@@ -40,7 +40,7 @@ pub enum Activity {
     Idle,
     /// Waiting for the answer to `request`, which was first sent at `since`. `hints` counts the redirects to another
     /// leader that the client has followed.
-    AwaitingAnswer { request: Request, since: Time, hints: u8 },
+    AwaitingAnswer { request: JobRequest, since: Time, hints: u8 },
     /// Holding the lock until `until`, with `writes` writes left to do.
     HoldingLock { token: u64, until: Time, writes: u8 },
     /// The client has checked that its lease is still valid, and is about to send the write.
@@ -137,7 +137,7 @@ impl JobClient {
             }
             (JobMsg::Stored, Activity::Delivering { task }) => {
                 cx.cancel_timer(JobTimer::Answer.into());
-                self.send_new_request(Request::Finish(task), cx);
+                self.send_new_request(JobRequest::Finish(task), cx);
             }
             (JobMsg::Fenced(seen), Activity::Writing { token, .. }) => {
                 fire!(cx, FencedOff, token, from, seen);
@@ -161,22 +161,22 @@ impl JobClient {
         let publishes = cx.me().number() == 1;
         self.requests_started += 1;
         let request = match self.job {
-            Job::Primary => Request::Write(self.requests_started),
-            Job::Lock => Request::Acquire(cx.now()),
-            Job::Tasks => Request::Take,
-            Job::Config if publishes => Request::Publish,
-            Job::Config => Request::Read,
+            Job::Primary => JobRequest::Write(self.requests_started),
+            Job::Lock => JobRequest::Acquire(cx.now()),
+            Job::Tasks => JobRequest::Take,
+            Job::Config if publishes => JobRequest::Publish,
+            Job::Config => JobRequest::Read,
         };
 
         self.send_new_request(request, cx);
     }
 
-    fn send_new_request<P: JobProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
+    fn send_new_request<P: JobProtocol>(&mut self, request: JobRequest, cx: &mut Cx<'_, P>) {
         fire!(cx, Ask, leader = self.leader, request);
         self.send(request, 0, cx);
     }
 
-    fn send<P: JobProtocol>(&mut self, request: Request, hints: u8, cx: &mut Cx<'_, P>) {
+    fn send<P: JobProtocol>(&mut self, request: JobRequest, hints: u8, cx: &mut Cx<'_, P>) {
         let since = match self.doing {
             Activity::AwaitingAnswer { request: before, since, .. } if before == request => since,
             Activity::AwaitingAnswer { .. }
@@ -193,7 +193,7 @@ impl JobClient {
         cx.set_timer(JobTimer::Answer.into(), exactly(job_settings(cx).patience));
     }
 
-    fn try_next_server<P: JobProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
+    fn try_next_server<P: JobProtocol>(&mut self, request: JobRequest, cx: &mut Cx<'_, P>) {
         let silent = self.leader;
         let members = cx.all('n');
         self.leader = members[usize::from(silent.number()) % members.len()];
@@ -204,84 +204,87 @@ impl JobClient {
     fn on_answer<P: JobProtocol>(
         &mut self,
         from: NodeId,
-        answer: Answer,
-        (request, hints): (Request, u8),
+        answer: JobAnswer,
+        (request, hints): (JobRequest, u8),
         cx: &mut Cx<'_, P>,
     ) {
         match (answer, request) {
-            (Answer::NotLeader(Some(leader)), _) if leader != from && hints < 3 => {
+            (JobAnswer::NotLeader(Some(leader)), _) if leader != from && hints < 3 => {
                 fire!(cx, FollowHint, from, leader);
                 self.leader = leader;
                 self.send(request, hints + 1, cx);
             }
-            (Answer::NotLeader(_), _) => {
+            (JobAnswer::NotLeader(_), _) => {
                 // A leader will be elected soon, so retry after a short delay.
                 cx.set_timer(JobTimer::Answer.into(), exactly(WRITE_INTERVAL));
             }
             // The client has already used this token: either the grant was delayed, or the leader missed the release.
             // Release the lock again.
-            (Answer::Granted { token, .. }, Request::Acquire(_))
+            (JobAnswer::Granted { token, .. }, JobRequest::Acquire(_))
                 if self.last_lock_token >= Some(token) =>
             {
-                self.send_new_request(Request::Release(token), cx);
+                self.send_new_request(JobRequest::Release(token), cx);
             }
-            (Answer::Granted { token, left, asked }, Request::Acquire(_)) => {
+            (JobAnswer::Granted { token, left, asked }, JobRequest::Acquire(_)) => {
                 self.complete_request(from, answer, cx);
                 let until = asked + left;
                 self.last_lock_token = Some(token);
                 self.doing = Activity::HoldingLock { token, until, writes: WRITES_PER_LOCK };
                 cx.set_timer(JobTimer::Work.into(), exactly(WRITE_INTERVAL));
             }
-            (Answer::Task(task), Request::Take) if self.last_completed_task != Some(task) => {
+            (JobAnswer::Task(task), JobRequest::Take) if self.last_completed_task != Some(task) => {
                 self.complete_request(from, answer, cx);
                 self.doing = Activity::Working { task };
                 cx.set_timer(JobTimer::Work.into(), exactly(TASK_DURATION));
             }
-            (Answer::Version(version), Request::Read) => self.on_version(from, version, cx),
-            (Answer::Version(version), Request::Publish) => {
+            (JobAnswer::Version(version), JobRequest::Read) => self.on_version(from, version, cx),
+            (JobAnswer::Version(version), JobRequest::Publish) => {
                 self.complete_request(from, answer, cx);
                 self.newest = self.newest.max(version);
                 self.become_idle(cx);
             }
-            (Answer::Accepted(done), _) if done == request => {
+            (JobAnswer::Accepted(done), _) if done == request => {
                 self.complete_request(from, answer, cx);
                 self.record_accepted(done);
                 self.become_idle(cx);
             }
-            (Answer::Busy, _) => {
+            (JobAnswer::Busy, _) => {
                 self.complete_request(from, answer, cx);
                 self.become_idle(cx);
             }
             // Ignore the answer to an earlier request.
             (
-                Answer::Accepted(_) | Answer::Granted { .. } | Answer::Task(_) | Answer::Version(_),
+                JobAnswer::Accepted(_)
+                | JobAnswer::Granted { .. }
+                | JobAnswer::Task(_)
+                | JobAnswer::Version(_),
                 _,
             ) => {}
         }
     }
 
     /// Notes that the leader has recorded a request.
-    fn record_accepted(&mut self, done: Request) {
+    fn record_accepted(&mut self, done: JobRequest) {
         match done {
-            Request::Write(number) => self.newest = number,
-            Request::Finish(task) => self.last_completed_task = Some(task),
-            Request::Acquire(_)
-            | Request::Release(_)
-            | Request::Take
-            | Request::Publish
-            | Request::Read => {}
+            JobRequest::Write(number) => self.newest = number,
+            JobRequest::Finish(task) => self.last_completed_task = Some(task),
+            JobRequest::Acquire(_)
+            | JobRequest::Release(_)
+            | JobRequest::Take
+            | JobRequest::Publish
+            | JobRequest::Read => {}
         }
     }
 
     fn complete_request<P: JobProtocol>(
         &mut self,
         from: NodeId,
-        answer: Answer,
+        answer: JobAnswer,
         cx: &mut Cx<'_, P>,
     ) {
         fire!(cx, Answered, from, answer);
         cx.cancel_timer(JobTimer::Answer.into());
-        if answer != Answer::Busy {
+        if answer != JobAnswer::Busy {
             self.done += 1;
         }
     }
@@ -330,7 +333,7 @@ impl JobClient {
     ) {
         cx.cancel_timer(JobTimer::Answer.into());
         if writes == 0 {
-            return self.send_new_request(Request::Release(token), cx);
+            return self.send_new_request(JobRequest::Release(token), cx);
         }
         self.doing = Activity::HoldingLock { token, until, writes };
         cx.set_timer(JobTimer::Work.into(), exactly(WRITE_INTERVAL));

@@ -6,7 +6,7 @@ use std::ops::Range;
 use faultline_sim::{Field, NodeId, Span, Time};
 
 use super::Jobs;
-use super::message::{Answer, Record, Request, TaskId};
+use super::message::{JobAnswer, JobRequest, Record, TaskId};
 
 /// The job state at one member: the result of applying all records that the member has.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,7 +48,7 @@ struct Task {
 
 /// A leader's decision about a request.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Decision {
+pub enum LeaderDecision {
     /// Store a record, and answer the client once the record is stored.
     ///
     /// A repeated request is recorded again, although the record changes nothing. Storing a record is the only way for
@@ -60,7 +60,7 @@ pub enum Decision {
         again: bool,
     },
     /// Answer immediately, with a refusal or with local knowledge that may be stale.
-    Answer(Answer),
+    Answer(JobAnswer),
 }
 
 /// Maximum number of tasks that are handed out.
@@ -72,19 +72,19 @@ impl LeaderState {
     pub fn decide(
         &self,
         (me, from): (NodeId, NodeId),
-        request: Request,
+        request: JobRequest,
         (now, token): (Time, u64),
         jobs: &Jobs,
-    ) -> Decision {
-        let record = |record| Decision::Record { record, again: false };
+    ) -> LeaderDecision {
+        let record = |record| LeaderDecision::Record { record, again: false };
         match request {
-            Request::Write(number) => record(Record::Row { writer: from, number }),
-            Request::Acquire(asked) => match self.lock {
+            JobRequest::Write(number) => record(Record::Row { writer: from, number }),
+            JobRequest::Acquire(asked) => match self.lock {
                 Some(grant) if now.since(grant.granted_at) < jobs.lease => {
                     if grant.holder == from {
                         record(Record::Grant { holder: from, token: grant.token, asked })
                     } else {
-                        Decision::Answer(Answer::Busy)
+                        LeaderDecision::Answer(JobAnswer::Busy)
                     }
                 }
                 Some(_) | None => {
@@ -92,13 +92,13 @@ impl LeaderState {
                     record(Record::Grant { holder: from, token, asked })
                 }
             },
-            Request::Release(token) => record(Record::Free { holder: from, token }),
-            Request::Take => self.assign_task((me, from), (now, token), jobs.lease),
-            Request::Finish(task) => record(Record::Done { task, worker: from }),
-            Request::Publish => {
+            JobRequest::Release(token) => record(Record::Free { holder: from, token }),
+            JobRequest::Take => self.assign_task((me, from), (now, token), jobs.lease),
+            JobRequest::Finish(task) => record(Record::Done { task, worker: from }),
+            JobRequest::Publish => {
                 record(Record::Published { version: self.version + 1, publisher: from })
             }
-            Request::Read => Decision::Answer(Answer::Version(self.version)),
+            JobRequest::Read => LeaderDecision::Answer(JobAnswer::Version(self.version)),
         }
     }
 
@@ -107,24 +107,24 @@ impl LeaderState {
         (me, from): (NodeId, NodeId),
         (now, made): (Time, u64),
         lease: Span,
-    ) -> Decision {
+    ) -> LeaderDecision {
         let open = || self.tasks.values().filter(|task| !task.done);
         if let Some(own) = open().find(|task| task.worker == from) {
             let record = Record::Assigned { task: own.id, worker: from };
-            return Decision::Record { record, again: false };
+            return LeaderDecision::Record { record, again: false };
         }
         if let Some(late) = open().find(|task| now.since(task.assigned_at) >= lease) {
             let record = Record::Assigned { task: late.id, worker: from };
-            return Decision::Record { record, again: true };
+            return LeaderDecision::Record { record, again: true };
         }
 
         if self.tasks.len() >= TASKS_MAX {
-            return Decision::Answer(Answer::Busy);
+            return LeaderDecision::Answer(JobAnswer::Busy);
         }
 
         let number = self.tasks.last_key_value().map_or(0, |(number, _)| *number) + 1;
         let task = TaskId { number, created_by: me, leader_token: made };
-        Decision::Record { record: Record::Assigned { task, worker: from }, again: false }
+        LeaderDecision::Record { record: Record::Assigned { task, worker: from }, again: false }
     }
 
     /// Applies a record. Applying the same record twice changes nothing except the start time of a lease.
@@ -249,7 +249,7 @@ mod tests {
         Time(ms * 1_000)
     }
 
-    fn decide(state: &LeaderState, from: NodeId, request: Request, now: Time) -> Decision {
+    fn decide(state: &LeaderState, from: NodeId, request: JobRequest, now: Time) -> LeaderDecision {
         state.decide((LEADER, from), request, (now, 0), &Jobs::none())
     }
 
@@ -257,16 +257,16 @@ mod tests {
     fn lock_is_exclusive_until_lease_expiry_and_fencing_tokens_increase() {
         let mut state = LeaderState::default();
         let first = Record::Grant { holder: worker_id(1), token: 1, asked: ms(0) };
-        let granted = decide(&state, worker_id(1), Request::Acquire(ms(0)), ms(0));
-        assert_eq!(granted, Decision::Record { record: first, again: false });
+        let granted = decide(&state, worker_id(1), JobRequest::Acquire(ms(0)), ms(0));
+        assert_eq!(granted, LeaderDecision::Record { record: first, again: false });
 
         state.record(first, ms(0));
-        let refused = decide(&state, worker_id(2), Request::Acquire(ms(499)), ms(499));
-        assert_eq!(refused, Decision::Answer(Answer::Busy));
+        let refused = decide(&state, worker_id(2), JobRequest::Acquire(ms(499)), ms(499));
+        assert_eq!(refused, LeaderDecision::Answer(JobAnswer::Busy));
 
         let second = Record::Grant { holder: worker_id(2), token: 2, asked: ms(500) };
-        let granted = decide(&state, worker_id(2), Request::Acquire(ms(500)), ms(500));
-        assert_eq!(granted, Decision::Record { record: second, again: false });
+        let granted = decide(&state, worker_id(2), JobRequest::Acquire(ms(500)), ms(500));
+        assert_eq!(granted, LeaderDecision::Record { record: second, again: false });
 
         state.record(second, ms(500));
         state.record(first, ms(600));
@@ -287,13 +287,13 @@ mod tests {
         state.record(grant, ms(0));
         state.record(task, ms(0));
         for (request, record) in [
-            (Request::Acquire(ms(0)), grant),
-            (Request::Take, task),
-            (Request::Release(1), free(1)),
-            (Request::Release(7), free(7)),
+            (JobRequest::Acquire(ms(0)), grant),
+            (JobRequest::Take, task),
+            (JobRequest::Release(1), free(1)),
+            (JobRequest::Release(7), free(7)),
         ] {
             let decision = decide(&state, worker_id(1), request, ms(400));
-            assert_eq!(decision, Decision::Record { record, again: false }, "{request}");
+            assert_eq!(decision, LeaderDecision::Record { record, again: false }, "{request}");
         }
     }
 
@@ -305,18 +305,18 @@ mod tests {
 
         let next = TaskId { number: 2, created_by: LEADER, leader_token: 0 };
         let fresh = Record::Assigned { task: next, worker: worker_id(2) };
-        let decision = decide(&state, worker_id(2), Request::Take, ms(499));
-        assert_eq!(decision, Decision::Record { record: fresh, again: false });
+        let decision = decide(&state, worker_id(2), JobRequest::Take, ms(499));
+        assert_eq!(decision, LeaderDecision::Record { record: fresh, again: false });
 
         let late = Record::Assigned { task, worker: worker_id(2) };
-        let decision = decide(&state, worker_id(2), Request::Take, ms(500));
-        assert_eq!(decision, Decision::Record { record: late, again: true });
+        let decision = decide(&state, worker_id(2), JobRequest::Take, ms(500));
+        assert_eq!(decision, LeaderDecision::Record { record: late, again: true });
 
         state.record(Record::Done { task, worker: worker_id(1) }, ms(600));
         state.record(late, ms(700));
         assert_eq!(
-            decide(&state, worker_id(2), Request::Take, ms(2_000)),
-            Decision::Record { record: fresh, again: false }
+            decide(&state, worker_id(2), JobRequest::Take, ms(2_000)),
+            LeaderDecision::Record { record: fresh, again: false }
         );
     }
 

@@ -8,9 +8,9 @@ use faultline_sim::{NodeId, Span, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum JobMsg {
     /// A client's request to the node that it believes to be the leader.
-    Ask(Request),
+    Ask(JobRequest),
     /// A member's answer to a request.
-    Answer(Answer),
+    Answer(JobAnswer),
     /// A record that a leader copies to the other members, in labs that keep records in memory.
     Copy(Record),
     /// A write to the storage.
@@ -24,7 +24,7 @@ pub enum JobMsg {
 
 /// A client's request to the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Request {
+pub enum JobRequest {
     /// Stores a write. The number is the writer's sequence number, which stays the same in retries.
     Write(u32),
     /// Acquires the lock. The value is the time of the first attempt, on the client's clock. It stays the same in
@@ -42,12 +42,12 @@ pub enum Request {
     Read,
 }
 
-/// A member's answer to a [`Request`].
+/// A member's answer to a [`JobRequest`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub enum JobAnswer {
     /// The write, release or task completion has been recorded. The answer repeats the request, because the answer may
     /// arrive late and the client must know which request it refers to.
-    Accepted(Request),
+    Accepted(JobRequest),
     /// The lock has been granted.
     Granted {
         /// The fencing token of the grant.
@@ -185,16 +185,22 @@ impl Record {
 
     /// Returns the client whose request led to this record, and the answer to send to that client. `left` is the
     /// remaining time of a lease.
-    pub fn answer(self, left: Span) -> (NodeId, Answer) {
+    pub fn answer(self, left: Span) -> (NodeId, JobAnswer) {
         match self {
-            Record::Row { writer, number } => (writer, Answer::Accepted(Request::Write(number))),
-            Record::Grant { holder, token, asked } => {
-                (holder, Answer::Granted { token, left, asked })
+            Record::Row { writer, number } => {
+                (writer, JobAnswer::Accepted(JobRequest::Write(number)))
             }
-            Record::Free { holder, token } => (holder, Answer::Accepted(Request::Release(token))),
-            Record::Assigned { task, worker } => (worker, Answer::Task(task)),
-            Record::Done { task, worker } => (worker, Answer::Accepted(Request::Finish(task))),
-            Record::Published { version, publisher } => (publisher, Answer::Version(version)),
+            Record::Grant { holder, token, asked } => {
+                (holder, JobAnswer::Granted { token, left, asked })
+            }
+            Record::Free { holder, token } => {
+                (holder, JobAnswer::Accepted(JobRequest::Release(token)))
+            }
+            Record::Assigned { task, worker } => (worker, JobAnswer::Task(task)),
+            Record::Done { task, worker } => {
+                (worker, JobAnswer::Accepted(JobRequest::Finish(task)))
+            }
+            Record::Published { version, publisher } => (publisher, JobAnswer::Version(version)),
         }
     }
 }
@@ -204,21 +210,21 @@ impl JobMsg {
     pub fn kind(&self) -> &'static str {
         match self {
             JobMsg::Ask(request) => match request {
-                Request::Write(_) => "Write",
-                Request::Acquire(_) => "Acquire",
-                Request::Release(_) => "Release",
-                Request::Take => "Take",
-                Request::Finish(_) => "Finish",
-                Request::Publish => "Publish",
-                Request::Read => "Read",
+                JobRequest::Write(_) => "Write",
+                JobRequest::Acquire(_) => "Acquire",
+                JobRequest::Release(_) => "Release",
+                JobRequest::Take => "Take",
+                JobRequest::Finish(_) => "Finish",
+                JobRequest::Publish => "Publish",
+                JobRequest::Read => "Read",
             },
             JobMsg::Answer(answer) => match answer {
-                Answer::Accepted(_) => "Accepted",
-                Answer::Granted { .. } => "Granted",
-                Answer::Busy => "Busy",
-                Answer::Task(_) => "Task",
-                Answer::Version(_) => "Version",
-                Answer::NotLeader(_) => "NotLeader",
+                JobAnswer::Accepted(_) => "Accepted",
+                JobAnswer::Granted { .. } => "Granted",
+                JobAnswer::Busy => "Busy",
+                JobAnswer::Task(_) => "Task",
+                JobAnswer::Version(_) => "Version",
+                JobAnswer::NotLeader(_) => "NotLeader",
             },
             JobMsg::Copy(_) => "Copy",
             JobMsg::Store(_) => "Store",
@@ -242,30 +248,32 @@ impl fmt::Display for JobMsg {
     }
 }
 
-impl fmt::Display for Request {
+impl fmt::Display for JobRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Request::Write(number) => write!(f, "write {number}"),
-            Request::Acquire(_) => f.write_str("request the lock"),
-            Request::Release(token) => write!(f, "release the lock, token {token}"),
-            Request::Take => f.write_str("request a task"),
-            Request::Finish(task) => write!(f, "{task} is done"),
-            Request::Publish => f.write_str("publish a new version"),
-            Request::Read => f.write_str("read the version"),
+            JobRequest::Write(number) => write!(f, "write {number}"),
+            JobRequest::Acquire(_) => f.write_str("request the lock"),
+            JobRequest::Release(token) => write!(f, "release the lock, token {token}"),
+            JobRequest::Take => f.write_str("request a task"),
+            JobRequest::Finish(task) => write!(f, "{task} is done"),
+            JobRequest::Publish => f.write_str("publish a new version"),
+            JobRequest::Read => f.write_str("read the version"),
         }
     }
 }
 
-impl fmt::Display for Answer {
+impl fmt::Display for JobAnswer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Answer::Accepted(request) => write!(f, "accepted: {request}"),
-            Answer::Granted { token, left, .. } => write!(f, "granted for {left}, token {token}"),
-            Answer::Busy => f.write_str("busy, try again"),
-            Answer::Task(task) => write!(f, "your task: {task}"),
-            Answer::Version(version) => write!(f, "version {version}"),
-            Answer::NotLeader(Some(leader)) => write!(f, "ask {leader}"),
-            Answer::NotLeader(None) => f.write_str("no leader known"),
+            JobAnswer::Accepted(request) => write!(f, "accepted: {request}"),
+            JobAnswer::Granted { token, left, .. } => {
+                write!(f, "granted for {left}, token {token}")
+            }
+            JobAnswer::Busy => f.write_str("busy, try again"),
+            JobAnswer::Task(task) => write!(f, "your task: {task}"),
+            JobAnswer::Version(version) => write!(f, "version {version}"),
+            JobAnswer::NotLeader(Some(leader)) => write!(f, "ask {leader}"),
+            JobAnswer::NotLeader(None) => f.write_str("no leader known"),
         }
     }
 }

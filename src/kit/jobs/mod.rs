@@ -38,8 +38,8 @@ mod rules;
 mod storage;
 
 pub use client::JobClient;
-pub use leader_state::{Decision, LeaderState};
-pub use message::{Answer, JobMsg, JobTimer, Record, Request};
+pub use leader_state::{LeaderDecision, LeaderState};
+pub use message::{JobAnswer, JobMsg, JobRequest, JobTimer, Record};
 pub use monitor::{FENCED, JobMonitor, find_storage};
 pub use rules::{JobRule, reasons};
 pub use storage::Storage;

@@ -8,7 +8,7 @@ use faultline_sim::{
 };
 
 use super::client::Activity;
-use super::message::{Request, TaskId};
+use super::message::{JobRequest, TaskId};
 use super::{Job, JobClient, JobView, LeaderState, Storage, node_index};
 
 /// Invariant of the lock job: fencing rejects every stale token.
@@ -55,7 +55,7 @@ struct ClientSnapshot {
     confirmed_at_read_start: u32,
     is_reading: bool,
     /// The client's request that has no outcome in the request log yet, and when the request was sent.
-    open_request: Option<(Request, Time)>,
+    open_request: Option<(JobRequest, Time)>,
 }
 
 impl JobMonitor {
@@ -147,7 +147,7 @@ impl JobMonitor {
         }
 
         let asks =
-            matches!(job_client.doing, Activity::AwaitingAnswer { request: Request::Read, .. });
+            matches!(job_client.doing, Activity::AwaitingAnswer { request: JobRequest::Read, .. });
         if asks && !seen.is_reading {
             seen.confirmed_at_read_start = self.published_version;
         }

@@ -4,14 +4,14 @@ use std::fmt;
 
 use faultline_sim::{Cx, NodeId, Protocol, Span, exactly};
 
-use super::message::{Answer, Number, Request};
+use super::message::{Number, RecordAnswer, RecordRequest};
 use super::{RecordRule, reasons};
 use crate::fire;
 
 /// A protocol whose clients are [`Client`]s.
 pub trait RecordProtocol:
     Protocol<
-        Msg: From<Request>,
+        Msg: From<RecordRequest>,
         Timer: From<ClientTimer>,
         Rule: From<RecordRule>,
         Durable: From<Memory>,
@@ -162,18 +162,18 @@ impl Client {
     }
 
     /// Sends a request that the learner has entered, if its record and value are in range.
-    pub fn on_command<P: RecordProtocol>(&mut self, request: Request, cx: &mut Cx<'_, P>) {
+    pub fn on_command<P: RecordProtocol>(&mut self, request: RecordRequest, cx: &mut Cx<'_, P>) {
         let ClientSettings { records, greatest, .. } = P::pace(cx.config());
         match request {
-            Request::Read { record, .. } if (1..=records).contains(&record) => {
+            RecordRequest::Read { record, .. } if (1..=records).contains(&record) => {
                 self.read(record, cx)
             }
-            Request::Write { record, value, .. }
+            RecordRequest::Write { record, value, .. }
                 if (1..=records).contains(&record) && value <= greatest =>
             {
                 self.write(record, value, cx);
             }
-            Request::Read { .. } | Request::Write { .. } => {
+            RecordRequest::Read { .. } | RecordRequest::Write { .. } => {
                 fire!(cx, NoSuchRecord, records, greatest);
             }
         }
@@ -191,7 +191,7 @@ impl Client {
         cx.save(self.durable.into());
         fire!(cx, ReadRecord, record);
         cx.handle_request(number);
-        cx.send(P::pace(cx.config()).keeper, Request::Read { record, number }.into());
+        cx.send(P::pace(cx.config()).keeper, RecordRequest::Read { record, number }.into());
     }
 
     fn write<P: RecordProtocol>(&mut self, record: u8, value: u64, cx: &mut Cx<'_, P>) {
@@ -209,37 +209,37 @@ impl Client {
             return;
         };
         let settings = P::pace(cx.config());
-        cx.send(settings.keeper, Request::Write { record, number, value }.into());
+        cx.send(settings.keeper, RecordRequest::Write { record, number, value }.into());
         cx.set_timer(ClientTimer::Answer.into(), exactly(settings.patience));
     }
 
     /// Handles an answer from the server. Answers to earlier requests are ignored.
-    pub fn on_answer<P: RecordProtocol>(&mut self, answer: Answer, cx: &mut Cx<'_, P>) {
+    pub fn on_answer<P: RecordProtocol>(&mut self, answer: RecordAnswer, cx: &mut Cx<'_, P>) {
         let server = P::pace(cx.config()).keeper;
         let writes = self.durable.pending_write.map(|writing| writing.number);
 
         match answer {
-            Answer::Written { record, number } if writes == Some(number) => {
+            RecordAnswer::Written { record, number } if writes == Some(number) => {
                 self.durable.pending_write = None;
                 cx.save(self.durable.into());
                 cx.cancel_timer(ClientTimer::Answer.into());
                 fire!(cx, HearWritten, record);
             }
-            Answer::Value { record, number, value } if self.pending_read == Some(number) => {
+            RecordAnswer::Value { record, number, value } if self.pending_read == Some(number) => {
                 self.pending_read = None;
                 self.last_read_result = Some((record, Some(value)));
                 fire!(cx, HearValue, record, value);
                 cx.trust(server);
             }
-            Answer::Lost { record, number } if self.pending_read == Some(number) => {
+            RecordAnswer::Lost { record, number } if self.pending_read == Some(number) => {
                 self.pending_read = None;
                 self.last_read_result = Some((record, None));
                 fire!(cx, HearLost, record);
                 cx.suspect(server);
             }
-            Answer::Written { number, .. }
-            | Answer::Value { number, .. }
-            | Answer::Lost { number, .. } => {
+            RecordAnswer::Written { number, .. }
+            | RecordAnswer::Value { number, .. }
+            | RecordAnswer::Lost { number, .. } => {
                 fire!(cx, IgnoreOldAnswer, number);
             }
         }

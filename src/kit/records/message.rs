@@ -7,7 +7,7 @@ pub type Number = u64;
 
 /// A request from the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Request {
+pub enum RecordRequest {
     /// Reads a record.
     Read {
         /// The record to read, numbered from 1.
@@ -26,9 +26,9 @@ pub enum Request {
     },
 }
 
-/// The server's answer to a [`Request`].
+/// The server's answer to a [`RecordRequest`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub enum RecordAnswer {
     /// The value of a record.
     Value {
         /// The record that was read.
@@ -54,54 +54,54 @@ pub enum Answer {
     },
 }
 
-impl Request {
+impl RecordRequest {
     /// Returns the name of the message's type, as shown on the stage.
     pub fn kind(&self) -> &'static str {
         match self {
-            Request::Read { .. } => "READ",
-            Request::Write { .. } => "WRITE",
+            RecordRequest::Read { .. } => "READ",
+            RecordRequest::Write { .. } => "WRITE",
         }
     }
 }
 
-impl Answer {
+impl RecordAnswer {
     /// Returns the name of the message's type, as shown on the stage.
     pub fn kind(&self) -> &'static str {
         match self {
-            Answer::Value { .. } => "VALUE",
-            Answer::Lost { .. } => "LOST",
-            Answer::Written { .. } => "WRITTEN",
+            RecordAnswer::Value { .. } => "VALUE",
+            RecordAnswer::Lost { .. } => "LOST",
+            RecordAnswer::Written { .. } => "WRITTEN",
         }
     }
 }
 
-impl fmt::Display for Request {
+impl fmt::Display for RecordRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Request::Read { record, .. } => write!(f, "record {record}"),
-            Request::Write { record, value, .. } => write!(f, "record {record} is {value}"),
+            RecordRequest::Read { record, .. } => write!(f, "record {record}"),
+            RecordRequest::Write { record, value, .. } => write!(f, "record {record} is {value}"),
         }
     }
 }
 
-impl fmt::Display for Answer {
+impl fmt::Display for RecordAnswer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Answer::Value { record, value, .. } => write!(f, "record {record} is {value}"),
-            Answer::Lost { record, .. } => write!(f, "record {record} is lost"),
-            Answer::Written { record, .. } => write!(f, "record {record}"),
+            RecordAnswer::Value { record, value, .. } => write!(f, "record {record} is {value}"),
+            RecordAnswer::Lost { record, .. } => write!(f, "record {record} is lost"),
+            RecordAnswer::Written { record, .. } => write!(f, "record {record}"),
         }
     }
 }
 
 /// Parses the command `read RECORD` or `write RECORD VALUE`. The client assigns the sequence number later.
-pub fn parse_request(text: &str) -> Option<Request> {
+pub fn parse_request(text: &str) -> Option<RecordRequest> {
     match text.split_whitespace().collect::<Vec<_>>()[..] {
-        ["read", record] => Some(Request::Read { record: record.parse().ok()?, number: 0 }),
+        ["read", record] => Some(RecordRequest::Read { record: record.parse().ok()?, number: 0 }),
         ["write", record, value] => {
             let record = record.parse().ok()?;
             let value = value.parse().ok()?;
-            Some(Request::Write { record, number: 0, value })
+            Some(RecordRequest::Write { record, number: 0, value })
         }
         _ => None,
     }

@@ -10,7 +10,7 @@ mod requests;
 mod truth;
 
 pub use client::{Client, ClientSettings, ClientTimer, Memory, RecordProtocol};
-pub use message::{Answer, Number, Request, parse_request};
+pub use message::{Number, RecordAnswer, RecordRequest, parse_request};
 pub use truth::Truth;
 
 /// The rule texts of the record client. A lab that uses the client [appends](crate::join) them to its own rules.

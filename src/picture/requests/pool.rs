@@ -5,7 +5,7 @@ use faultline_kit::path::{CallId, Config as _, Job, Mechanism, Msg, PathNode, st
 use faultline_sim::{Condition, NodeId, Span, World, tr, trn};
 
 use super::traffic::{is_lost, is_retry};
-use crate::{Look, Request, Tone};
+use crate::{Look, StagedRequest, Tone};
 
 /// Maximum number of slots. Beyond that, each represents several threads.
 const SLOTS_MAX: u64 = 50;
@@ -16,7 +16,7 @@ const STUCK_AFTER: Span = Span::from_ms(400);
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Call {
     /// Its identity, or `None` while it waits in front of a paused server.
-    pub request: Option<Request>,
+    pub request: Option<StagedRequest>,
     /// The lab's class of the request.
     pub class: u8,
     /// Whether a retry has caused it.
@@ -69,7 +69,7 @@ impl Pool {
         let threads = node.map_or(0, |node| node.health.threads(all));
 
         let call = |(number, job): (u64, &Job<M::Note>)| Call {
-            request: Some(Request { node: id, number, came: job.came }),
+            request: Some(StagedRequest { node: id, number, came: job.came }),
             class: job.class.0,
             is_retry: is_retry(world, job.attempt, job.caller),
             is_abandoned: !stage::is_awaited(world, job),
@@ -144,7 +144,7 @@ impl Pool {
     }
 
     /// Returns the selectable requests: first those that wait, then those that hold a thread.
-    pub fn requests(&self) -> Vec<(Request, Look)> {
+    pub fn requests(&self) -> Vec<(StagedRequest, Look)> {
         let calls = self.queue_marks().chain(self.thread_marks());
         calls.filter_map(|call| Some((call.request?, call.look()))).collect()
     }

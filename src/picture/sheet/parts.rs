@@ -3,7 +3,7 @@
 use faultline_sim::{Condition, NodeId, tr};
 
 use super::Sheet;
-use crate::{ClickAction, Key, Mark, MarkShape, Paint, Point, Rect, Request, Sign, Target};
+use crate::{ClickAction, Key, Mark, MarkShape, Paint, Point, Rect, Sign, StagedRequest, Target};
 
 /// The space around the parts of an excerpt, for their badges.
 const EXCERPT_MARGIN: f64 = 16.0;
@@ -61,13 +61,13 @@ impl Sheet<'_> {
     pub(crate) fn selectable_requests(
         &mut self,
         area: Rect,
-        requests: &[(Rect, Request)],
+        requests: &[(Rect, StagedRequest)],
         label: &str,
     ) {
         let Some((_, first)) = requests.first() else { return };
         let targets = &mut self.canvas.click_targets;
         let key = Key("requests", targets.iter().filter(|it| !it.within.is_empty()).count() as u64);
-        let relative = |(place, request): &(Rect, Request)| {
+        let relative = |(place, request): &(Rect, StagedRequest)| {
             (place.moved(-area.left, -area.top), ClickAction::Request(*request))
         };
         let target =

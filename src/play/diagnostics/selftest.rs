@@ -25,7 +25,7 @@ const AS_PRINTED_RUNS: u64 = 5;
 
 /// The result of one self-test run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Outcome {
+pub struct SelfTestResult {
     /// The run's setup, as the first line of a script.
     pub setup: String,
     /// The number of steps taken.
@@ -36,7 +36,7 @@ pub struct Outcome {
 }
 
 /// Plays the `n`th run of the self-test.
-pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
+pub fn run(n: u64, labs: &[&'static Lab]) -> SelfTestResult {
     let setup = setup(n, labs);
     let plan = Attack { time: Span::from_secs(3), pace: Span::from_ms(40), wipe: true };
     let attacked = attack(&setup, n, plan).expect("the default setup is valid");
@@ -54,7 +54,11 @@ pub fn run(n: u64, labs: &[&'static Lab]) -> Outcome {
         }
     }
 
-    Outcome { setup: setup.to_string(), steps: attacked.run.next_step(), digest: digest.text() }
+    SelfTestResult {
+        setup: setup.to_string(),
+        steps: attacked.run.next_step(),
+        digest: digest.text(),
+    }
 }
 
 /// Returns the setup of the `n`th run.

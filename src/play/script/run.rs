@@ -26,7 +26,7 @@ impl Default for Limits {
 }
 
 /// The result of playing a script.
-pub struct Outcome {
+pub struct ScriptOutcome {
     /// The number of steps taken.
     pub steps: StepIndex,
     /// The simulated time at the end.
@@ -45,7 +45,7 @@ pub struct Outcome {
     pub run: Box<dyn Run>,
 }
 
-impl Outcome {
+impl ScriptOutcome {
     /// Returns the scene at the end of the run.
     pub fn scene(&self) -> Scene {
         self.run.scene()
@@ -68,7 +68,7 @@ impl Outcome {
 }
 
 /// Plays a script to its end as fast as possible. Fails if the setup is invalid.
-pub fn run_script(script: &Script, limits: Limits) -> Result<Outcome, ScriptError> {
+pub fn run_script(script: &Script, limits: Limits) -> Result<ScriptOutcome, ScriptError> {
     play_to_end(script, limits, None)
 }
 
@@ -77,7 +77,7 @@ pub fn watch_script(
     script: &Script,
     limits: Limits,
     observer: &mut dyn FnMut(&Step, &dyn Run),
-) -> Result<Outcome, ScriptError> {
+) -> Result<ScriptOutcome, ScriptError> {
     play_to_end(script, limits, Some(observer))
 }
 
@@ -87,7 +87,7 @@ fn play_to_end(
     script: &Script,
     limits: Limits,
     mut observer: Observer<'_>,
-) -> Result<Outcome, ScriptError> {
+) -> Result<ScriptOutcome, ScriptError> {
     let mut player = ScriptPlayer::new(script, limits, observer.is_some())?;
     while let Some(turn) = player.advance() {
         if let (Some(observer), PlaybackEvent::Step { step, .. }) = (&mut observer, &turn) {
@@ -164,7 +164,7 @@ impl ScriptPlayer {
     }
 
     /// Ends the run and returns its outcome.
-    pub fn finish(mut self) -> Outcome {
+    pub fn finish(mut self) -> ScriptOutcome {
         let run = self.run;
         if let Some(mut problem) = self.runner.final_problem(run.as_ref()) {
             if run.next_step() >= self.limits.steps {
@@ -176,7 +176,7 @@ impl ScriptPlayer {
 
         let holds = |goal: &Reading| (goal.name, run.is_met(goal) && !run.is_undecided(goal.name));
         let counts = |goal: &&Reading| goal.name == self.lab.recovers_to || run.applies(goal.name);
-        Outcome {
+        ScriptOutcome {
             steps: run.next_step(),
             time: run.now(),
             digest: run.digest(),

@@ -1,7 +1,7 @@
 //! Tests of script execution, using the test lab.
 
 use crate::testing::{ms, parse_ring_script};
-use crate::{Limits, Outcome, ProblemKind, watch_script};
+use crate::{Limits, ProblemKind, ScriptOutcome, watch_script};
 use faultline_sim::{Cause, Step, Time};
 
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use super::runner::{FIRINGS_MAX, ScriptRunner};
 use crate::script::run::{PlaybackEvent, process_next_due, start_run};
 
 /// Plays a script. Returns its inputs with their step and time, all steps, and the outcome.
-fn play_script(text: &str) -> (Vec<(u64, Time, String)>, Vec<Step>, Outcome) {
+fn play_script(text: &str) -> (Vec<(u64, Time, String)>, Vec<Step>, ScriptOutcome) {
     let script = parse_ring_script(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let mut inputs = Vec::new();
     let mut steps = Vec::new();

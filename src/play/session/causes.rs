@@ -8,7 +8,7 @@ use faultline_sim::language::join_sentences;
 use faultline_sim::{Cause, Step, StepIndex, trn};
 
 use super::{Session, WhyLink};
-use crate::session::marks::{Mark, MarkKind};
+use crate::session::marks::{MarkKind, StepMark};
 
 /// Maximum number of steps that "Why?" follows back.
 const CAUSAL_CHAIN_STEPS_MAX: usize = 1_000;
@@ -82,7 +82,7 @@ impl Session {
         let call = timeout.parent?;
         let effects = self.effects_of_call(call, timeout);
         let harmful = self.harmful_injections(timeout);
-        let first = |condition: &dyn Fn(&Mark) -> bool| {
+        let first = |condition: &dyn Fn(&StepMark) -> bool| {
             effects.iter().copied().find(|step| marks.get(*step).is_some_and(condition))
         };
         let obstructed = first(&|it| it.blames.is_some_and(|fault| harmful.contains(&fault)))
@@ -133,7 +133,7 @@ impl Session {
     /// heartbeats needs no replay.
     fn timer_repeats_before(&self, step: StepIndex) -> (u32, Option<StepIndex>) {
         let marks = self.marks();
-        let parent = |mark: &Mark| {
+        let parent = |mark: &StepMark| {
             if mark.kind != MarkKind::Timer || mark.blames.is_some() {
                 return None;
             }

@@ -7,7 +7,7 @@ use std::ops::Range;
 use faultline_sim::language;
 use faultline_sim::{NodeId, StepIndex};
 
-use crate::{Mark, MarkKind, RunId, Session};
+use crate::{MarkKind, RunId, Session, StepMark};
 
 /// A filter for the event log.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -110,7 +110,7 @@ impl Finder {
 
     fn matching_steps(&self, session: &mut Session, steps: Range<StepIndex>) -> Vec<StepIndex> {
         let LogFilter { key_events, node, kind, words } = &self.filter;
-        let fits = |(_, mark): &(StepIndex, &Mark)| {
+        let fits = |(_, mark): &(StepIndex, &StepMark)| {
             (!key_events || mark.turning)
                 && node.is_none_or(|node| mark.node == Some(node))
                 && kind.is_none_or(|kind| mark.kind == kind)

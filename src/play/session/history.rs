@@ -13,7 +13,7 @@ use faultline_kit::{Run, Setup};
 use faultline_sim::{Input, SharedVec, Span, Step, StepIndex, Time};
 
 use super::leadership::Leadership;
-use super::marks::{Mark, Marks};
+use super::marks::{Marks, StepMark};
 
 /// Maximum number of keyframes. A run of 100,000 steps has a keyframe every 512 steps.
 const KEYFRAMES_MAX: usize = 256;
@@ -224,7 +224,7 @@ impl History {
         if let Some(input) = input {
             self.inputs.push(input);
         }
-        self.marks.push(Mark::of(&step));
+        self.marks.push(StepMark::of(&step));
         self.leadership.observe(&step, run);
         self.end = step.time;
         self.cursors.retain(|it| it.now() <= step.time);

@@ -6,7 +6,7 @@ use faultline_sim::{Cause, NodeId, SharedVec, Step, StepIndex, Time};
 
 /// The summary stored for every step, so that a diagram of the whole run needs no replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Mark {
+pub struct StepMark {
     /// The simulated time of the step.
     pub time: Time,
     /// The node that acted or was acted upon.
@@ -38,9 +38,9 @@ pub enum MarkKind {
     Held,
 }
 
-impl Mark {
+impl StepMark {
     /// Summarizes a step.
-    pub fn of(step: &Step) -> Mark {
+    pub fn of(step: &Step) -> StepMark {
         let kind = match step.cause {
             Cause::Start => MarkKind::Start,
             Cause::Deliver(_) => MarkKind::Deliver,
@@ -52,13 +52,13 @@ impl Mark {
 
         let turning = step.is_turning_point();
         let Step { time, node, parent, blames, .. } = *step;
-        Mark { time, node, kind, turning, parent, blames }
+        StepMark { time, node, kind, turning, parent, blames }
     }
 }
 
 /// The marks of a run, one per step. Clones share their storage.
 #[derive(Clone, Debug, Default)]
-pub struct Marks(SharedVec<Mark>);
+pub struct Marks(SharedVec<StepMark>);
 
 impl Marks {
     /// Returns the number of steps in the run.
@@ -72,12 +72,12 @@ impl Marks {
     }
 
     /// Returns the mark of a step, or `None` if the run has not reached that step.
-    pub fn get(&self, step: StepIndex) -> Option<&Mark> {
+    pub fn get(&self, step: StepIndex) -> Option<&StepMark> {
         self.0.get(usize::try_from(step).ok()?)
     }
 
     /// Returns the index and mark of each step in the range, clamped to the length of the run.
-    pub fn range(&self, steps: Range<StepIndex>) -> impl Iterator<Item = (StepIndex, &Mark)> {
+    pub fn range(&self, steps: Range<StepIndex>) -> impl Iterator<Item = (StepIndex, &StepMark)> {
         let end = steps.end.min(self.len());
         let start = steps.start.min(end);
         (start..end).zip(self.0.range(start as usize..end as usize))
@@ -103,7 +103,7 @@ impl Marks {
         self.range(from..self.len()).find(|(_, mark)| mark.turning).map(|(step, _)| step)
     }
 
-    pub(crate) fn push(&mut self, mark: Mark) {
+    pub(crate) fn push(&mut self, mark: StepMark) {
         self.0.push(mark);
     }
 

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::{Mark, MarkKind};
+use crate::{MarkKind, StepMark};
 use faultline_sim::{MsgId, NodeId, Step, StepIndex, Time};
 
 use super::Session;
@@ -40,7 +40,8 @@ impl Session {
     /// Returns the first delivery to `node` at exactly this time. Finds nothing if the time came from a skewed node
     /// clock.
     fn arrival_step(&self, node: NodeId, at: Time) -> Option<StepIndex> {
-        let is_arrival = |mark: &Mark| mark.node == Some(node) && mark.kind == MarkKind::Deliver;
+        let is_arrival =
+            |mark: &StepMark| mark.node == Some(node) && mark.kind == MarkKind::Deliver;
         let marks = self.marks();
         marks.range(marks.between(at, at)).find(|(_, mark)| is_arrival(mark)).map(|(step, _)| step)
     }

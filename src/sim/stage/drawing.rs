@@ -5,7 +5,7 @@ use std::fmt;
 use std::panic::RefUnwindSafe;
 use std::rc::Rc;
 
-use super::{Look, Request};
+use super::{Look, StagedRequest};
 use crate::language::translate;
 use crate::{NodeId, Scene, tr};
 
@@ -27,7 +27,7 @@ pub trait DrawingContent: Any + RefUnwindSafe {
     }
 
     /// Returns the selectable requests and their states, in reading order.
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         Vec::new()
     }
 
@@ -90,7 +90,7 @@ impl Scene {
     }
 
     /// Returns the selectable requests of the picture and their states, in reading order.
-    pub fn drawn_requests(&self) -> Vec<(Request, Look)> {
+    pub fn drawn_requests(&self) -> Vec<(StagedRequest, Look)> {
         self.drawing.as_ref().map(|it| it.content.requests()).unwrap_or_default()
     }
 

@@ -1,6 +1,6 @@
 //! The identity of a part of the picture, and the effect of a click on it.
 
-use super::Request;
+use super::StagedRequest;
 use crate::id::{MsgId, NodeId};
 use crate::input::Input;
 
@@ -30,7 +30,7 @@ pub enum ClickAction {
     /// Selects a message.
     Message(MsgId),
     /// Selects a request that is in progress at a node.
-    Request(Request),
+    Request(StagedRequest),
     /// Selects the crack between the sides of a partition.
     Crack,
 }

@@ -6,7 +6,7 @@ use crate::time::Time;
 
 /// A request that is in progress at a node: it is queued there, or a thread is working on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Request {
+pub struct StagedRequest {
     /// The node that holds the request.
     pub node: NodeId,
     /// The number that the node has assigned to the request.

@@ -10,7 +10,7 @@ use std::str::FromStr;
 use faultline_picture::{Key, Mark};
 use faultline_sim::Scene;
 
-use super::elements::{Element, Kind, describe};
+use super::elements::{Element, ElementKind, describe};
 use super::played::PlayedCase;
 use super::vocabulary::{Vocabulary, occurrences};
 use crate::drawn::Drawn;
@@ -36,7 +36,7 @@ pub struct Assertion {
 
 enum Subject {
     Words(String),
-    Shape(Kind),
+    Shape(ElementKind),
     Anything,
 }
 
@@ -70,7 +70,7 @@ impl Assertion {
         let place = Place::read(&after)?;
         let known = match (&subject, &place) {
             (Subject::Anything, _) | (_, Place::Section(_)) => Vec::new(),
-            (Subject::Words(_), _) => Kind::Text.adjectives(),
+            (Subject::Words(_), _) => ElementKind::Text.adjectives(),
             (Subject::Shape(kind), _) => kind.adjectives(),
         };
         if matches!((&subject, &place), (Subject::Shape(_), Place::Section(_))) {
@@ -164,13 +164,14 @@ fn split_at_subject(line: &str) -> Result<(Vec<&str>, Subject, Vec<&str>), Strin
     let mut before: Vec<_> = line.split_whitespace().collect();
     let after = before.split_off(before.iter().position(|it| *it == "in").unwrap_or(before.len()));
     let noun = before.pop().unwrap_or_default();
-    let is_named = |kind: &Kind| matches!(noun.strip_prefix(kind.noun()), Some("" | "s" | "es"));
-    match Kind::ALL.into_iter().find(is_named) {
+    let is_named =
+        |kind: &ElementKind| matches!(noun.strip_prefix(kind.noun()), Some("" | "s" | "es"));
+    match ElementKind::ALL.into_iter().find(is_named) {
         Some(kind) => Ok((before, Subject::Shape(kind), after)),
         None if noun == "anything" => Ok((before, Subject::Anything, after)),
         None => Err(format!(
             "Put words in quotation marks, or name a shape: {} or anything.",
-            Kind::ALL.map(Kind::noun).join(", ")
+            ElementKind::ALL.map(ElementKind::noun).join(", ")
         )),
     }
 }

@@ -8,7 +8,7 @@ const COLOURS: &[&str] = &["red", "green", "blue", "amber", "purple", "grey", "b
 
 /// The kind of an element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum ElementKind {
     Text,
     /// A rectangle, a circle or a polygon.
     Box,
@@ -20,32 +20,41 @@ pub enum Kind {
     Lever,
 }
 
-impl Kind {
-    pub const ALL: [Kind; 7] =
-        [Kind::Text, Kind::Box, Kind::Line, Kind::Icon, Kind::Sign, Kind::Dot, Kind::Lever];
+impl ElementKind {
+    pub const ALL: [ElementKind; 7] = [
+        ElementKind::Text,
+        ElementKind::Box,
+        ElementKind::Line,
+        ElementKind::Icon,
+        ElementKind::Sign,
+        ElementKind::Dot,
+        ElementKind::Lever,
+    ];
 
     pub fn noun(self) -> &'static str {
         match self {
-            Kind::Text => "text",
-            Kind::Box => "box",
-            Kind::Line => "line",
-            Kind::Icon => "icon",
-            Kind::Sign => "sign",
-            Kind::Dot => "dot",
-            Kind::Lever => "lever",
+            ElementKind::Text => "text",
+            ElementKind::Box => "box",
+            ElementKind::Line => "line",
+            ElementKind::Icon => "icon",
+            ElementKind::Sign => "sign",
+            ElementKind::Dot => "dot",
+            ElementKind::Lever => "lever",
         }
     }
 
     /// Returns every adjective that an element of this kind can have.
     pub(crate) fn adjectives(self) -> Vec<&'static str> {
         match self {
-            Kind::Text => [COLOURS, &["bold"]].concat(),
-            Kind::Box => [COLOURS, &["solid", "pale", "hollow", "dashed", "hatched"]].concat(),
-            Kind::Line => [COLOURS, &["dashed"]].concat(),
-            Kind::Icon => [COLOURS, &GLYPHS.map(|(_, word)| word)].concat(),
-            Kind::Sign => SIGNS.map(|(_, word)| word).into(),
-            Kind::Dot => LOOKS.map(|(_, word)| word).into(),
-            Kind::Lever => [COLOURS, &["closed", "half-open", "open"]].concat(),
+            ElementKind::Text => [COLOURS, &["bold"]].concat(),
+            ElementKind::Box => {
+                [COLOURS, &["solid", "pale", "hollow", "dashed", "hatched"]].concat()
+            }
+            ElementKind::Line => [COLOURS, &["dashed"]].concat(),
+            ElementKind::Icon => [COLOURS, &GLYPHS.map(|(_, word)| word)].concat(),
+            ElementKind::Sign => SIGNS.map(|(_, word)| word).into(),
+            ElementKind::Dot => LOOKS.map(|(_, word)| word).into(),
+            ElementKind::Lever => [COLOURS, &["closed", "half-open", "open"]].concat(),
         }
     }
 }
@@ -81,7 +90,7 @@ const LOOKS: [(Look, &str); 5] = [
 /// One visible thing: a mark, or a line of a section.
 #[derive(Clone)]
 pub struct Element {
-    pub kind: Kind,
+    pub kind: ElementKind,
     pub adjectives: Vec<&'static str>,
     /// The words of a text. Other kinds have none.
     pub text: String,
@@ -89,7 +98,7 @@ pub struct Element {
 
 impl Element {
     pub fn plain_text(text: String) -> Element {
-        Element { kind: Kind::Text, adjectives: Vec::new(), text }
+        Element { kind: ElementKind::Text, adjectives: Vec::new(), text }
     }
 
     /// Returns the elements that a mark draws.
@@ -106,7 +115,7 @@ impl Element {
             let hue = colour(if is_hollow { edge } else { fill });
             let style = if is_hollow { "hollow" } else { fill_style(fill) };
             element(
-                Kind::Box,
+                ElementKind::Box,
                 &[flag(is_dashed, "dashed"), flag(is_hatched, "hatched"), Some(style), hue],
             )
         };
@@ -115,27 +124,31 @@ impl Element {
             _ if mark.key.0.0 == "shadow" => Vec::new(),
             MarkShape::Text { text, .. } if text.is_empty() => Vec::new(),
             MarkShape::Text { paint, bold, .. } => {
-                vec![element(Kind::Text, &[flag(*bold, "bold"), colour(*paint)])]
+                vec![element(ElementKind::Text, &[flag(*bold, "bold"), colour(*paint)])]
             }
             MarkShape::Box(it) => vec![painted_box(it.fill, it.edge, it.dashed, it.hatched)],
             MarkShape::Boxes(it, places) => {
                 vec![painted_box(it.fill, it.edge, it.dashed, it.hatched); places.len()]
             }
             MarkShape::Outline(it) if it.fill == Paint::None => {
-                vec![element(Kind::Line, &[flag(it.dashed, "dashed"), colour(it.edge)])]
+                vec![element(ElementKind::Line, &[flag(it.dashed, "dashed"), colour(it.edge)])]
             }
             MarkShape::Outline(it) => vec![painted_box(it.fill, it.edge, it.dashed, false)],
             MarkShape::Line { paint, dashed, .. } => {
-                vec![element(Kind::Line, &[flag(*dashed, "dashed"), colour(*paint)])]
+                vec![element(ElementKind::Line, &[flag(*dashed, "dashed"), colour(*paint)])]
             }
             MarkShape::Glyph { glyph, paint, .. } => {
-                vec![element(Kind::Icon, &[colour(*paint), word_for(&GLYPHS, *glyph)])]
+                vec![element(ElementKind::Icon, &[colour(*paint), word_for(&GLYPHS, *glyph)])]
             }
-            MarkShape::Sign { sign, .. } => vec![element(Kind::Sign, &[word_for(&SIGNS, *sign)])],
-            MarkShape::Dot { look, .. } => vec![element(Kind::Dot, &[word_for(&LOOKS, *look)])],
+            MarkShape::Sign { sign, .. } => {
+                vec![element(ElementKind::Sign, &[word_for(&SIGNS, *sign)])]
+            }
+            MarkShape::Dot { look, .. } => {
+                vec![element(ElementKind::Dot, &[word_for(&LOOKS, *look)])]
+            }
             MarkShape::Users { .. } => Vec::new(),
             MarkShape::Arm { degrees, knob, .. } => {
-                vec![element(Kind::Lever, &[Some(lever_position(*degrees)), colour(*knob)])]
+                vec![element(ElementKind::Lever, &[Some(lever_position(*degrees)), colour(*knob)])]
             }
         }
     }
@@ -182,7 +195,7 @@ pub fn describe(elements: &[Element]) -> String {
     let mut shapes = BTreeMap::<String, usize>::new();
     for element in elements {
         let adjectives: String = element.adjectives.iter().map(|it| format!("{it} ")).collect();
-        if element.kind == Kind::Text {
+        if element.kind == ElementKind::Text {
             texts.push(format!("{adjectives}\"{}\"", element.text));
         } else {
             *shapes.entry(adjectives + element.kind.noun()).or_default() += 1;

@@ -8,7 +8,7 @@ use faultline_picture::{Mark, MarkShape, Paint};
 use faultline_play::explain::headline::CheckedHeadline;
 use faultline_play::explain::narrate::Narrator;
 use faultline_play::explain::walk::{self, Moment};
-use faultline_play::{Limits, Outcome, Script, Session, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, Session, watch_script};
 use faultline_sim::faults::FaultRecord;
 
 use super::recording::wrap;
@@ -19,7 +19,7 @@ const WORDS_MAX: usize = 30;
 
 pub struct PlayedCase {
     pub lab: &'static Lab,
-    pub outcome: Outcome,
+    pub outcome: ScriptOutcome,
     script: Script,
     /// The time and the sentence of each turning point.
     narration: Vec<(String, String)>,

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::{Html, html};
 
 use faultline_controller::Shared;
-use faultline_course::block::{Block, Kind};
+use faultline_course::block::{Block, BlockKind};
 use faultline_course::figure::Figure;
 use faultline_kit::Lab;
 use faultline_kit::words::capitalized;
@@ -37,7 +37,7 @@ fn render(query: Vec<(String, String)>) -> Html {
     };
 
     let mut chunks: Vec<&'static dyn AnyChunk> = vec![lab];
-    if block.kind == Kind::Lesson {
+    if block.kind == BlockKind::Lesson {
         chunks.push(&LESSON);
         chunks.extend(labs::of_lesson(&block.text).into_iter().map(|lab| lab as &dyn AnyChunk));
     }
@@ -52,7 +52,7 @@ fn open(block: &Rc<Block>, lab: &'static Lab) -> Result<Html, String> {
         return Ok(html! { <FigurePage key={browser::hash()} block={block.clone()} {figure} /> });
     }
 
-    if block.kind == Kind::Lesson {
+    if block.kind == BlockKind::Lesson {
         (LESSON.get().load_custom)(&block.text)?;
     } else if block.has_script() {
         block.script(lab).map_err(describe)?;

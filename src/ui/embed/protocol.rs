@@ -3,7 +3,7 @@
 use faultline_controller::{HostMessage, Message};
 use faultline_play::analysis::compare::Move;
 use faultline_play::share::embed::messages::{
-    Grade, HostRequest, Notice, Request, RequestError, Verb, statement,
+    FrameRequest, Grade, HostRequest, Notice, RequestError, Verb, statement,
 };
 use faultline_play::share::link::{Link, Playhead};
 use faultline_play::{ExpectationResult, Session};
@@ -191,11 +191,11 @@ type RequestOutcome = Result<(Notice, Vec<Message>), String>;
 /// Handles a request. Rejects all requests until the host has sent `hello`.
 fn answer_request(
     frame: &Frame,
-    request: Request,
+    request: FrameRequest,
     origin: &str,
     session: &mut Session,
 ) -> RequestOutcome {
-    if request == Request::Hello {
+    if request == FrameRequest::Hello {
         frame.channel.set_host_origin(origin);
     }
     if !frame.channel.has_host() {
@@ -204,22 +204,24 @@ fn answer_request(
     handle_request(frame, request, session)
 }
 
-fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> RequestOutcome {
+fn handle_request(frame: &Frame, request: FrameRequest, session: &mut Session) -> RequestOutcome {
     let done = |msgs: Vec<Message>| Ok((Notice::Done, msgs));
     match request {
-        Request::Hello => done(Vec::new()),
-        Request::Play => done(vec![PlaybackMsg::SetPlaying(true).into()]),
-        Request::Pause => done(vec![PlaybackMsg::SetPlaying(false).into()]),
-        Request::Step => done(vec![PlaybackMsg::Navigate(Move::Step).into()]),
-        Request::Back => done(vec![PlaybackMsg::Navigate(Move::Back).into()]),
-        Request::Reset => done(vec![PlaybackMsg::Reset.into()]),
-        Request::Seek { step: Some(step), .. } => done(vec![frame.host.seek_step(session, step)]),
-        Request::Seek { t: Some(t), .. } => match time_from_ms(t) {
+        FrameRequest::Hello => done(Vec::new()),
+        FrameRequest::Play => done(vec![PlaybackMsg::SetPlaying(true).into()]),
+        FrameRequest::Pause => done(vec![PlaybackMsg::SetPlaying(false).into()]),
+        FrameRequest::Step => done(vec![PlaybackMsg::Navigate(Move::Step).into()]),
+        FrameRequest::Back => done(vec![PlaybackMsg::Navigate(Move::Back).into()]),
+        FrameRequest::Reset => done(vec![PlaybackMsg::Reset.into()]),
+        FrameRequest::Seek { step: Some(step), .. } => {
+            done(vec![frame.host.seek_step(session, step)])
+        }
+        FrameRequest::Seek { t: Some(t), .. } => match time_from_ms(t) {
             Some(time) => done(vec![frame.host.seek_time(session, time)]),
             None => Err("`t` must be a number of simulated milliseconds".into()),
         },
-        Request::Seek { .. } => Err("`seek` takes `t` in milliseconds, or `step`".into()),
-        Request::Inject { act } => {
+        FrameRequest::Seek { .. } => Err("`seek` takes `t` in milliseconds, or `step`".into()),
+        FrameRequest::Inject { act } => {
             let act = session.input_of(&act).map_err(|refused| refused.to_string())?;
             // Skip this check in a comparison, where another run may accept the action.
             if !frame.content.is_comparison {
@@ -228,15 +230,15 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
             *frame.last_injected_input.borrow_mut() = Some(act.clone());
             done(vec![Edit::ApplyInputs(vec![act]).into()])
         }
-        Request::GetState | Request::SetState { .. } | Request::GetGrade
+        FrameRequest::GetState | FrameRequest::SetState { .. } | FrameRequest::GetGrade
             if frame.content.is_comparison =>
         {
             Err("this frame shows several runs; it has no state and no grade".into())
         }
-        Request::GetState => Ok((Notice::State { state: state_link(session) }, Vec::new())),
-        Request::SetState { state } => load_state(frame, state).and(done(Vec::new())),
-        Request::GetGrade => Ok((Notice::Grade(current_grade(session)), Vec::new())),
-        Request::Subscribe { to } => {
+        FrameRequest::GetState => Ok((Notice::State { state: state_link(session) }, Vec::new())),
+        FrameRequest::SetState { state } => load_state(frame, state).and(done(Vec::new())),
+        FrameRequest::GetGrade => Ok((Notice::Grade(current_grade(session)), Vec::new())),
+        FrameRequest::Subscribe { to } => {
             // On the first subscription, report the run's results so far.
             if frame.channel.topics.replace(to).is_empty() {
                 frame.reported_checks.take();
@@ -245,7 +247,7 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
             }
             done(Vec::new())
         }
-        Request::SetTheme { theme } => match Theme::from_id(&theme) {
+        FrameRequest::SetTheme { theme } => match Theme::from_id(&theme) {
             Some(theme) => {
                 theme.apply();
                 frame.theme.set(theme);
@@ -255,8 +257,8 @@ fn handle_request(frame: &Frame, request: Request, session: &mut Session) -> Req
             }
             None => Err(format!("there is no theme `{theme}`")),
         },
-        Request::SetLang { lang } => set_language(frame, session, &lang).and(done(Vec::new())),
-        Request::Focus => {
+        FrameRequest::SetLang { lang } => set_language(frame, session, &lang).and(done(Vec::new())),
+        FrameRequest::Focus => {
             // The stage's shortcuts work only while the focus is inside the stage.
             let _ = browser::focus("[data-node][tabindex='0']") || browser::focus("#region-stage");
             done(Vec::new())

@@ -6,7 +6,7 @@ use yew::prelude::{Callback, Event, Html, MouseEvent, SubmitEvent, classes, html
 use faultline_controller::{TryStage, to_sentence};
 use faultline_course::course::Item;
 use faultline_course::lesson::{
-    CardView, Listed, MissedGoal, Move, Outcome, QuestionView, SeedsView, TaskView,
+    CardView, Listed, MissedGoal, Move, QuestionResult, QuestionView, SeedsView, TaskView,
 };
 use faultline_kit::{Lab, Param};
 use faultline_play::share::embed::options::Action;
@@ -227,7 +227,7 @@ fn pending_prediction(question: &QuestionView, chosen: usize, link: &Link) -> Ht
 }
 
 /// Renders the learner's prediction next to the outcome.
-fn outcome_view(question: &QuestionView, outcome: &Outcome, link: &Link) -> Html {
+fn outcome_view(question: &QuestionView, outcome: &QuestionResult, link: &Link) -> Html {
     let (icon, words) = if outcome.is_right {
         (Icon::Check, tr!("You were right"))
     } else {

@@ -7,7 +7,7 @@ use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, S
 
 use faultline_controller::Shared;
 use faultline_course::lesson::submission::{
-    Key, LessonRef, Replay, Score, Work, normalize_name, saved_work, with_time, write,
+    LessonKey, LessonRef, Replay, Score, Work, normalize_name, saved_work, with_time, write,
 };
 use faultline_course::lesson::{Lesson, Prompt, Screen};
 use faultline_course::store::{self, Mistakes};
@@ -26,7 +26,7 @@ use super::{LessonMsg, LessonProps};
 
 /// Stores a learner's work on one lesson.
 pub struct WorkStore {
-    grading_key: Rc<Key>,
+    grading_key: Rc<LessonKey>,
     task: Shared<TaskStore>,
     /// The learner's name, if the lesson requires one.
     learner_name: Option<String>,
@@ -36,7 +36,7 @@ pub struct WorkStore {
 impl WorkStore {
     pub fn new(page: &LessonProps, about: LessonRef, lesson: Lesson) -> WorkStore {
         WorkStore {
-            grading_key: Rc::new(Key::new(about, lesson)),
+            grading_key: Rc::new(LessonKey::new(about, lesson)),
             task: page.store.clone(),
             learner_name: page.learner.as_ref().map(|it| it.name.clone()),
             on_not_you: page.on_not_you.clone(),
@@ -54,7 +54,7 @@ impl WorkStore {
         match entrance {
             Entrance::Card(index) => screen.at_card(index),
             Entrance::Mistakes => {
-                let is_done = crate::store::get(&store::Key::done(&key.about.id)).is_some();
+                let is_done = crate::store::get(&store::StoreKey::done(&key.about.id)).is_some();
                 let cards = Mistakes::cards(key, work, screen.is_finished || is_done);
                 screen.repeating(cards)
             }
@@ -86,7 +86,7 @@ impl WorkStore {
     fn name(&self) -> Option<String> {
         let stored = with_work(|store| {
             if is_hosted() {
-                store.get(store.desk(), &store::Key::submitted_name())
+                store.get(store.desk(), &store::StoreKey::submitted_name())
             } else {
                 store.name()
             }
@@ -97,7 +97,7 @@ impl WorkStore {
     /// Returns the work to submit under a name. A browser without a name takes this one, whose first answers stand.
     fn claim(&self, name: &str, work: &Work) -> Work {
         if is_hosted() {
-            with_work(|store| store.note(store.desk(), &store::Key::submitted_name(), name));
+            with_work(|store| store.note(store.desk(), &store::StoreKey::submitted_name(), name));
         } else if self.name().is_none()
             && let Some(joined) = self.task.claim(name, &self.format(work), &self.grading_key)
         {

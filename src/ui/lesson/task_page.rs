@@ -8,10 +8,10 @@ use yew::prelude::*;
 use faultline_controller::Shared;
 use faultline_course::course::Place;
 use faultline_course::lesson::submission::{
-    CardWork, Change, LessonRef, Submission, for_name, is_seed_of_spelling, normalize_name,
+    CardWork, Invalidation, LessonRef, Submission, for_name, is_seed_of_spelling, normalize_name,
 };
 use faultline_course::lesson::{Listed, Prompt, outline, read};
-use faultline_course::store::{Assignment, Key};
+use faultline_course::store::{Assignment, StoreKey};
 use faultline_kit::Lab;
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
@@ -372,12 +372,12 @@ fn must_ask_identity(props: &TaskPageProps, learner: &Learner) -> bool {
         let last = lesson.cards.iter().rposition(|it| !matches!(it.prompt, Prompt::Read))?;
         Some(matches!(answers.work(&lesson).ok()?.get(&last)?, CardWork::Answered(_)))
     };
-    let position = store::get(&Key::position(exercise.id, assignment_of(exercise)));
+    let position = store::get(&StoreKey::position(exercise.id, assignment_of(exercise)));
     position.is_some_and(|it| Place::of_position(&it).is_done) || has_last_answer() == Some(true)
 }
 
 fn stored_answers(TaskPageProps { exercise, .. }: &TaskPageProps) -> Option<Submission> {
-    let key = Key::answers(exercise.id, assignment_of(exercise));
+    let key = StoreKey::answers(exercise.id, assignment_of(exercise));
     Submission::from_saved(&with_work(|store| store.get(store.desk(), &key))?)
 }
 
@@ -432,12 +432,12 @@ pub fn render_learner(
     }
 }
 
-fn render_change_notice(change: Change) -> Html {
+fn render_change_notice(change: Invalidation) -> Html {
     let text = match change {
-        Change::Task => tr!(
+        Invalidation::Task => tr!(
             "This task has changed, so the work that you did before the change no longer counts. New work replaces it."
         ),
-        Change::Name => tr!(
+        Invalidation::Name => tr!(
             "The random seed of this task came from your old name, so the task starts again. Your earlier work returns if you change the name back."
         ),
     };

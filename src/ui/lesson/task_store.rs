@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_course::lesson::Screen;
-use faultline_course::lesson::submission::{self, Change, Work};
-use faultline_course::store::{Assignment, Desk, Entry, Key};
+use faultline_course::lesson::submission::{self, Invalidation, Work};
+use faultline_course::store::{Assignment, Desk, Entry, StoreKey};
 
 use crate::store::{self, with_work};
 
@@ -20,7 +20,7 @@ pub struct TaskStore {
     /// The answers as last read or written. A shift from a shared link has none.
     answers: RefCell<Option<Entry>>,
     programs: RefCell<BTreeMap<usize, Entry>>,
-    change: Cell<Option<Change>>,
+    change: Cell<Option<Invalidation>>,
 }
 
 impl TaskStore {
@@ -52,7 +52,7 @@ impl TaskStore {
     }
 
     /// Returns the stored work that counts in the task, and the screen with which the task was left.
-    pub fn read(&self, task: &Rc<submission::Key>) -> (Work, Screen) {
+    pub fn read(&self, task: &Rc<submission::LessonKey>) -> (Work, Screen) {
         let stored = with_work(|store| store.read_task(self.desk, self.answers_key(), task));
 
         self.answers.replace(Some(stored.entry));
@@ -61,12 +61,12 @@ impl TaskStore {
     }
 
     /// Returns why some of the work that was read no longer counts.
-    pub fn change(&self) -> Option<Change> {
+    pub fn change(&self) -> Option<Invalidation> {
         self.change.get()
     }
 
     /// Stores the work of the learner with this name, and the screen.
-    pub fn save(&self, name: &str, task: &submission::Key, work: &Work, screen: &Screen) {
+    pub fn save(&self, name: &str, task: &submission::LessonKey, work: &Work, screen: &Screen) {
         if !work.is_empty() {
             store::ask_to_persist();
         }
@@ -87,7 +87,8 @@ impl TaskStore {
         let mut programs = BTreeMap::new();
         for card in 0..card_count {
             let entry = with_work(|store| store.read(self.desk, self.program_key(card)));
-            let free = with_work(|store| store.get(self.desk, &Key::program(self.id, None, card)));
+            let free =
+                with_work(|store| store.get(self.desk, &StoreKey::program(self.id, None, card)));
             let text = entry.value().map(String::from).or(free.filter(|_| starts_from_free));
 
             programs.extend(text.filter(|it| !it.is_empty()).map(|text| (card, text)));
@@ -107,7 +108,12 @@ impl TaskStore {
     }
 
     /// Gives the browser a name. If that name has a desk already, adds these answers to it and returns its work.
-    pub fn claim(&self, name: &str, answers: &str, task: &Rc<submission::Key>) -> Option<Work> {
+    pub fn claim(
+        &self,
+        name: &str,
+        answers: &str,
+        task: &Rc<submission::LessonKey>,
+    ) -> Option<Work> {
         store::name::enter(name);
         let desk = with_work(|store| store.desk());
         if desk == self.desk {
@@ -126,17 +132,17 @@ impl TaskStore {
     }
 
     /// Deletes the work and these drafts, unless the work has a name.
-    pub fn start_over(&self, mut drafts: Vec<Key>) {
-        drafts.extend([self.answers_key(), Key::position(self.id, self.assignment)]);
+    pub fn start_over(&self, mut drafts: Vec<StoreKey>) {
+        drafts.extend([self.answers_key(), StoreKey::position(self.id, self.assignment)]);
         drafts.extend(self.programs.borrow().values().map(|it| it.key().clone()));
         with_work(|store| store.start_over(self.desk, &drafts));
     }
 
-    pub fn program_key(&self, card: usize) -> Key {
-        Key::program(self.id, self.program_owner.as_deref(), card)
+    pub fn program_key(&self, card: usize) -> StoreKey {
+        StoreKey::program(self.id, self.program_owner.as_deref(), card)
     }
 
-    fn answers_key(&self) -> Key {
-        Key::answers(self.id, self.assignment)
+    fn answers_key(&self) -> StoreKey {
+        StoreKey::answers(self.id, self.assignment)
     }
 }

@@ -19,5 +19,5 @@ pub use log::{EventDescription, Log};
 pub use overview::Overview;
 pub use rules::{RuleFiring, Rules};
 pub use script::Script;
-pub use source::Decision;
+pub use source::ShownRule;
 pub use why::Why;

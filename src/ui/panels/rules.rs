@@ -15,7 +15,7 @@ use crate::text::{language_of, with_markup};
 use crate::widgets::{Icon, render_prose};
 
 use super::EventDescription;
-use super::source::{Decision, SourceView};
+use super::source::{ShownRule, SourceView};
 
 /// The last firing of a rule.
 #[derive(Clone, PartialEq)]
@@ -43,7 +43,7 @@ pub struct RulesProps {
     pub runs_as_printed: bool,
     /// The name of the run's variant.
     pub variant: &'static str,
-    pub decisions: Shared<Vec<Decision>>,
+    pub decisions: Shared<Vec<ShownRule>>,
     /// The rules' Rust source; empty until it has been requested and downloaded.
     pub sources: Shared<Vec<SourceFile>>,
     pub dispatch: Callback<Msg>,

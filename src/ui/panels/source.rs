@@ -17,7 +17,7 @@ use crate::widgets::Icon;
 
 /// A rule that fired in the current step.
 #[derive(PartialEq)]
-pub struct Decision {
+pub struct ShownRule {
     pub step: u64,
     pub rule: &'static str,
     /// A clause that starts with "because", or nothing.
@@ -31,7 +31,7 @@ pub struct SourceProps {
     /// The files. There is at least one.
     pub files: Shared<Vec<SourceFile>>,
     /// Empty during playback, so that the code stands still.
-    pub decisions: Shared<Vec<Decision>>,
+    pub decisions: Shared<Vec<ShownRule>>,
     /// Whether the run uses the course's code, whose file is then shown first.
     pub runs_as_printed: bool,
     /// The name of the run's variant.
@@ -64,8 +64,8 @@ pub struct SourceView {
 
 impl SourceProps {
     /// Returns the decisions with their places. A line that fired several times is listed once.
-    fn marks(&self) -> Vec<(Place, &Decision)> {
-        let mut marks: Vec<(Place, &Decision)> = Vec::new();
+    fn marks(&self) -> Vec<(Place, &ShownRule)> {
+        let mut marks: Vec<(Place, &ShownRule)> = Vec::new();
         for decision in self.decisions.iter() {
             let file = self.files.iter().position(|file| file.is_at(decision.line.file()));
             let Some(file) = file else { continue };
@@ -104,7 +104,7 @@ impl SourceView {
     /// those of every mechanism, are shown only if there is no other.
     fn follow(&mut self, props: &SourceProps) {
         let awaited = self.awaited_rule.take();
-        let rank = |((file, _), decision): &(Place, &Decision)| {
+        let rank = |((file, _), decision): &(Place, &ShownRule)| {
             let is_routine = props.files[*file].path.starts_with("src/kit/path/");
             (awaited.as_deref() == Some(decision.rule), !is_routine)
         };
@@ -254,7 +254,7 @@ fn render_line(
     cx: &Context<SourceView>,
     line: &SourceLine,
     number: u32,
-    decision: Option<&Decision>,
+    decision: Option<&ShownRule>,
 ) -> Html {
     let text = line.html.trim_start();
     // The indentation is halved to save room, and has its own column so that a wrapped line keeps it.
@@ -284,7 +284,7 @@ fn render_line(
         >
             <button type="button" aria-label={label}>{ Icon::Play.html() }</button>
             { code }
-            if let Some(Decision { reason, .. }) = decision.filter(|it| !it.reason.is_empty()) {
+            if let Some(ShownRule { reason, .. }) = decision.filter(|it| !it.reason.is_empty()) {
                 <p lang="en">{ reason.clone() }</p>
             }
         </li>

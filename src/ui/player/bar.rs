@@ -3,7 +3,7 @@
 use yew::prelude::{Context, Html, html};
 
 use faultline_controller::ComparisonState;
-use faultline_play::analysis::compare::Kind;
+use faultline_play::analysis::compare::ComparisonKind;
 use faultline_sim::language::translate;
 
 use crate::bar::{Bar, PlayerContent};
@@ -41,7 +41,7 @@ impl Player {
 
     pub fn comparison_bar_content(&self, comparison_state: &ComparisonState) -> PlayerContent {
         let scenarios = match self.controller.runs().kind {
-            Kind::Labs(pair) => {
+            ComparisonKind::Labs(pair) => {
                 let hash =
                     |id: &str| compare_hash(pair.id, &[("story".to_string(), id.to_string())]);
                 let is_chosen = |id| comparison_state.request.story == Some(id);
@@ -50,7 +50,7 @@ impl Player {
                     .map(|it| (translate(it.title), hash(it.id), is_chosen(it.id)))
                     .collect()
             }
-            Kind::Setups | Kind::Runs => Vec::new(),
+            ComparisonKind::Setups | ComparisonKind::Runs => Vec::new(),
         };
 
         PlayerContent::Comparison {

@@ -3,7 +3,7 @@
 use yew::prelude::{Context, Html, MouseEvent, classes, html};
 
 use faultline_controller::ComparisonState;
-use faultline_play::analysis::compare::{Kind, NOT_APPLICABLE, story_for};
+use faultline_play::analysis::compare::{ComparisonKind, NOT_APPLICABLE, story_for};
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::translate;
@@ -76,7 +76,7 @@ impl Player {
         let ComparisonState { request, score, .. } = comparison_state;
         let about = match (runs.kind, request.story) {
             // A story's result may not hold once the user has changed the runs.
-            (Kind::Labs(pair), Some(id)) if !runs.can_undo() => {
+            (ComparisonKind::Labs(pair), Some(id)) if !runs.can_undo() => {
                 Some(story_for(pair, Some(id)).shows)
             }
             _ => None,

@@ -47,7 +47,7 @@ type OpenComparisonFn =
     fn(PlayerUrl, Settings, Callback<Settings>, Option<HostRef>) -> Result<Html, String>;
 
 type OpenControllerFn = fn(
-    &compare::Request,
+    &compare::ComparisonRequest,
     Option<Rc<dyn Host>>,
     Environment,
 ) -> Result<(Controller, Vec<Effect>), String>;
@@ -83,7 +83,7 @@ pub struct PlayerUrl {
 #[derive(Clone, PartialEq)]
 pub enum OpenRequest {
     Lab(Box<LabRequest>),
-    Comparison(Box<compare::Request>),
+    Comparison(Box<compare::ComparisonRequest>),
 }
 
 /// Renders the player. A different `key` creates a new player and discards the old state.
@@ -124,7 +124,7 @@ fn render_comparison(
     set_settings: Callback<Settings>,
     host: Option<HostRef>,
 ) -> Result<Html, String> {
-    let mut request = compare::Request::read(&at.id, &at.query, &at.labs)?;
+    let mut request = compare::ComparisonRequest::read(&at.id, &at.query, &at.labs)?;
     // Check now that the runs can start. If they cannot, an error page is shown instead of the player.
     Runs::open(&request)?;
     request.notices.extend(at.notices.into_iter().chain(other_version(&at.query)));

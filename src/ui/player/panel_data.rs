@@ -12,7 +12,7 @@ use faultline_play::{Chip, Finder, LogFilter, RunId, RunTab, Samples, Session, W
 use faultline_sim::linearizability::ClientHistory;
 use faultline_sim::{Metric, Panel, Scene, Step, StepIndex};
 
-use crate::panels::{Decision, EventDescription, RuleFiring};
+use crate::panels::{EventDescription, RuleFiring, ShownRule};
 use crate::state::{LogRow, Tab};
 
 /// Maximum number of past events that are searched when the rules panel opens, to find the last firing of each rule.
@@ -46,7 +46,7 @@ pub struct PanelData {
     pub last_firings: Shared<Vec<RuleFiring>>,
     firing_index: FiringIndex,
     /// The rules that fired in the current event, unless the run is playing.
-    pub decisions: Shared<Vec<Decision>>,
+    pub decisions: Shared<Vec<ShownRule>>,
     /// The current event.
     pub event: Shared<EventDescription>,
     pub markers: Shared<Vec<Chip>>,
@@ -246,7 +246,7 @@ fn record_firings(last: &mut BTreeMap<&'static str, RuleFiring>, step: &Step, no
     }
 }
 
-fn decisions(session: &Session, step: &Step) -> Vec<Decision> {
+fn decisions(session: &Session, step: &Step) -> Vec<ShownRule> {
     let firings = step.fired.iter().zip(session.deciding_lines(step.index));
     firings
         .map(|(firing, line)| {
@@ -254,7 +254,7 @@ fn decisions(session: &Session, step: &Step) -> Vec<Decision> {
                 "" => String::new(),
                 facts => session.lab().with_node_names(&format!("because {facts}")),
             };
-            Decision { step: step.index, rule: firing.rule, reason, line }
+            ShownRule { step: step.index, rule: firing.rule, reason, line }
         })
         .collect()
 }

@@ -4,7 +4,7 @@ use yew::prelude::{Html, MouseEvent, classes, html};
 
 use faultline_controller::ComparisonState;
 use faultline_play::Chip;
-use faultline_play::analysis::compare::{AspectRow, Figure, Kind, Measured, MeasuredRun};
+use faultline_play::analysis::compare::{AspectRow, ComparisonKind, Figure, Measured, MeasuredRun};
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
@@ -98,7 +98,7 @@ impl Player {
     // ---- the measured table ----
 
     fn measured_table(&self, comparison_state: &ComparisonState) -> Html {
-        let Kind::Labs(pair) = self.controller.runs().kind else { return html! {} };
+        let ComparisonKind::Labs(pair) = self.controller.runs().kind else { return html! {} };
         if pair.table.is_empty() {
             return html! {};
         }

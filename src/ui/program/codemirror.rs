@@ -7,7 +7,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, Response};
 use yew::prelude::Callback;
 
-use faultline_play::program::{Mark, marks_as_json};
+use faultline_play::program::{LineMark, marks_as_json};
 
 use crate::browser;
 
@@ -84,7 +84,7 @@ impl CodeMirror {
         call_editor_method("setText", &[text.into()]);
     }
 
-    pub fn set_marks(&self, marks: &[Mark]) {
+    pub fn set_marks(&self, marks: &[LineMark]) {
         call_editor_method("setMarks", &[marks_as_json(marks).into()]);
     }
 

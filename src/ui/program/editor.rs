@@ -14,7 +14,7 @@ use yew::prelude::{
 
 use faultline_course::lesson::learner_program;
 use faultline_kit::Setup;
-use faultline_play::program::{Mark, MarkKind, marks, marks_at_start};
+use faultline_play::program::{LineMark, MarkKind, marks, marks_at_start};
 use faultline_sim::program::ProgramState;
 use faultline_sim::tr;
 
@@ -55,7 +55,7 @@ pub fn view(setup: &Setup, state: &ProgramState, dispatch: &Callback<Msg>) -> Ht
 #[derive(Properties, PartialEq)]
 struct EditorProps {
     setup: Setup,
-    marks: Vec<Mark>,
+    marks: Vec<LineMark>,
     dispatch: Callback<Msg>,
 }
 
@@ -79,9 +79,9 @@ struct Editor {
     /// Whether the program in the editor has crashed the page before. If so, that program was not started.
     has_crashed: bool,
     /// Errors that the program raises at startup. They are shown before the run reaches them.
-    start_errors: Vec<Mark>,
+    start_errors: Vec<LineMark>,
     /// The marks that CodeMirror shows.
-    shown_marks: Option<Vec<Mark>>,
+    shown_marks: Option<Vec<LineMark>>,
     _listeners: [EventListener; 3],
     _store_listeners: [EventListener; 4],
     _heartbeat: Interval,
@@ -216,8 +216,9 @@ impl Component for Editor {
         let is_running = self.matches_running_program(&ctx.props().setup);
         // While the text differs from the running program, existing marks move with the edits. Keep these marks only if
         // they include an error, because the learner is then fixing that error.
-        let is_editing_errors =
-            |shown: &Vec<Mark>| !is_running && shown.iter().any(|it| it.kind != MarkKind::Waiting);
+        let is_editing_errors = |shown: &Vec<LineMark>| {
+            !is_running && shown.iter().any(|it| it.kind != MarkKind::Waiting)
+        };
 
         let marks = if is_running { marks.to_vec() } else { Vec::new() };
         if let Some(codemirror) = &self.codemirror
@@ -227,7 +228,7 @@ impl Component for Editor {
                 .is_some_and(|shown| *shown == marks || is_editing_errors(shown))
         {
             codemirror.set_marks(&marks);
-            let error = |marks: &[Mark]| {
+            let error = |marks: &[LineMark]| {
                 marks.first().filter(|it| it.kind == MarkKind::Error).map(|it| it.line)
             };
             if let Some(line) = error(&marks)
@@ -354,7 +355,7 @@ impl Editor {
         is_same_text(&self.text, &setup.program().unwrap_or_default())
     }
 
-    fn marks<'a>(&'a self, ctx: &'a Context<Editor>) -> &'a [Mark] {
+    fn marks<'a>(&'a self, ctx: &'a Context<Editor>) -> &'a [LineMark] {
         let live = &ctx.props().marks;
         let has_error = live.iter().any(|mark| mark.kind == MarkKind::Error);
         if has_error || self.start_errors.is_empty() { live } else { &self.start_errors }

@@ -1,7 +1,9 @@
 //! Plots a batch's results.
 
 use faultline_kit::words::capitalized;
-use faultline_play::analysis::batch::{Axes, Batch, Chart, Curve, Curves, SIDE, Shape, Tick};
+use faultline_play::analysis::batch::{
+    Axes, Batch, Curve, Curves, DistributionChart, SIDE, Shape, Tick,
+};
 use faultline_play::analysis::measure::{Measure, Milestone, Window};
 use faultline_play::explain::names::labels;
 use faultline_sim::language::translate;
@@ -56,7 +58,11 @@ pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_
 }
 
 /// Plots a histogram and the cumulative distribution on one axis. The table below has the same data.
-pub(super) fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure) -> Html {
+pub(super) fn distribution_chart(
+    batch: &Batch,
+    chart: &DistributionChart,
+    measure: &Measure,
+) -> Html {
     let side = SIDE.to_string();
     let box_ = format!("0 0 {SIDE} {SIDE}");
     let what = capitalized(&measure_label(batch, measure));

@@ -42,7 +42,7 @@ pub enum Dialog {
     Help,
     Table,
     SendCommand(NodeId),
-    Causes(faultline_play::analysis::causes::Question),
+    Causes(faultline_play::analysis::causes::CauseQuestion),
     /// The legend for the stage and the lanes.
     Legend,
     /// Further actions on the selected node, link or message.

@@ -1,6 +1,6 @@
 //! Edits that are not in use yet. A learner has one draft for each text that they have edited.
 
-use faultline_course::store::{Entry, Key};
+use faultline_course::store::{Entry, StoreKey};
 use faultline_kit::Setup;
 
 use crate::store::{self, frame};
@@ -16,7 +16,7 @@ pub struct Draft {
 impl Draft {
     /// Reads the edits of a text. `subject` is a word for its kind.
     pub fn open(subject: &str, base: &str) -> Draft {
-        Draft { entry: read(Key::draft(subject, base)), base: base.into() }
+        Draft { entry: read(StoreKey::draft(subject, base)), base: base.into() }
     }
 
     /// Reads the edits of a running program or design.
@@ -28,7 +28,7 @@ impl Draft {
         self.entry.value().unwrap_or(&self.base)
     }
 
-    pub fn key(&self) -> &Key {
+    pub fn key(&self) -> &StoreKey {
         self.entry.key()
     }
 
@@ -81,6 +81,6 @@ impl Draft {
     }
 }
 
-fn read(key: Key) -> Entry {
+fn read(key: StoreKey) -> Entry {
     store::with_work(|store| store.read(store.desk(), key))
 }

@@ -12,7 +12,7 @@ use std::cell::RefCell;
 use gloo_events::EventListener;
 use web_sys::Event;
 
-use faultline_course::store::{Key, Store};
+use faultline_course::store::{Store, StoreKey};
 use faultline_sim::tr;
 
 use crate::browser;
@@ -46,12 +46,12 @@ pub fn can_store_work() -> bool {
 }
 
 /// Returns a value of the current learner.
-pub fn get(key: &Key) -> Option<String> {
+pub fn get(key: &StoreKey) -> Option<String> {
     with(|store| store.get(store.desk(), key))
 }
 
 /// Stores a mark of the current learner. Returns false if the browser has refused it.
-pub fn note(key: &Key, value: &str) -> bool {
+pub fn note(key: &StoreKey, value: &str) -> bool {
     with(|store| store.note(store.desk(), key, value))
 }
 

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use faultline_course::store::Key;
+use faultline_course::store::StoreKey;
 use faultline_sim::tr;
 
 use crate::store;
@@ -10,7 +10,7 @@ use crate::store;
 #[derive(Properties, PartialEq)]
 pub struct OtherVersionProps {
     /// The keys under which the editor's text is stored.
-    pub keys: Vec<Key>,
+    pub keys: Vec<StoreKey>,
     /// The editor's text.
     pub text: AttrValue,
     /// Puts a text into the editor.
@@ -33,7 +33,7 @@ pub fn OtherVersion(
     });
 
     let desk = store::with_work(|store| store.desk());
-    let oldest = |key: &Key| {
+    let oldest = |key: &StoreKey| {
         let versions = store::with_work(|store| store.versions(desk, key));
         versions.into_iter().find(|it| it != text.as_str()).map(|it| (key.clone(), it))
     };

@@ -5,7 +5,7 @@ use yew::prelude::{AttrValue, Callback, Classes, Html, MouseEvent, classes, html
 use faultline_controller::Shared;
 use faultline_diagrams::lanes::{Bar, fault_rows};
 use faultline_kit::Lab;
-use faultline_play::analysis::causes::Question;
+use faultline_play::analysis::causes::CauseQuestion;
 use faultline_play::explain::faults::Fault;
 use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
 use faultline_play::explain::names::words::format_clock;
@@ -162,8 +162,8 @@ impl RunLanes {
     /// Renders "What caused this?" for a failure, or for damage that lasts.
     pub fn render_question(&self, entry: &Entry<'_>) -> Option<Html> {
         let question = match entry.subject {
-            Subject::Failure(_) => Question::Failure,
-            Subject::Damage(_) if entry.end.is_none() => Question::Damage,
+            Subject::Failure(_) => CauseQuestion::Failure,
+            Subject::Damage(_) if entry.end.is_none() => CauseQuestion::Damage,
             _ => return None,
         };
 

@@ -3,7 +3,7 @@
 use std::f64::consts::TAU;
 
 use faultline::labs::ALL;
-use faultline_controller::hands::{Board, Change, Gesture, Limits};
+use faultline_controller::hands::{Board, Gesture, Limits, NetworkChange};
 use faultline_controller::{Edit, PlaybackMsg};
 use faultline_diagrams::ring_picture::any_picture;
 use faultline_kit::scene::SceneExt;
@@ -62,14 +62,14 @@ fn loop_around(player: &Player, node: &str) -> Vec<Point> {
 }
 
 /// Returns whether a change is to leave one direction of a link cut.
-fn is_to_be_cut(change: &Change, before: &Scene, (from, to): (NodeId, NodeId)) -> bool {
+fn is_to_be_cut(change: &NetworkChange, before: &Scene, (from, to): (NodeId, NodeId)) -> bool {
     let was_cut = before.is_cut(from, to);
     let (sides, moved) = match change {
-        Change::Cut(a, b) => {
+        NetworkChange::Cut(a, b) => {
             return was_cut || a.covers(from) && b.covers(to) || b.covers(from) && a.covers(to);
         }
-        Change::Split(sides) => (sides, None),
-        Change::Move(node, sides) => (sides, Some(*node)),
+        NetworkChange::Split(sides) => (sides, None),
+        NetworkChange::Move(node, sides) => (sides, Some(*node)),
     };
 
     let side = |node| sides.iter().position(|side| side.contains(&node));

@@ -11,7 +11,7 @@ use faultline_controller::{
 };
 use faultline_course::lesson::{self, LessonPlayer};
 use faultline_play::Session;
-use faultline_play::analysis::compare::{Move, Request};
+use faultline_play::analysis::compare::{ComparisonRequest, Move};
 use faultline_play::explain::announce::Level;
 use faultline_play::share::embed::Embed;
 use faultline_play::share::link::{encode, pairs, unpack};
@@ -101,7 +101,7 @@ impl Player {
         environment: Environment,
     ) -> Player {
         let (controller, effects) = if let Some(id) = path.strip_prefix("/compare/") {
-            let request = Request::read(id, query, ALL).unwrap();
+            let request = ComparisonRequest::read(id, query, ALL).unwrap();
             Controller::open_comparison(&request, host.clone(), environment).unwrap()
         } else {
             let id = path.strip_prefix("/lab/").unwrap();

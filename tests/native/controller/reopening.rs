@@ -13,7 +13,7 @@ use faultline_course::lesson::{
 };
 use faultline_course::outage::OnCallShift;
 use faultline_course::practice::Round;
-use faultline_course::store::{Assignment, Entry, Key, Store, Transfer};
+use faultline_course::store::{Assignment, Entry, Store, StoreKey, Transfer};
 use faultline_sim::Span;
 use faultline_testkit::effort;
 use proptest::prelude::*;
@@ -24,7 +24,7 @@ use super::player::{Player, STILL};
 /// The page's side of the store, for one task.
 struct Browser {
     storage: SavedState,
-    task: Rc<submission::Key>,
+    task: Rc<submission::LessonKey>,
 }
 
 /// A task's page in a tab.
@@ -32,20 +32,20 @@ struct Tab {
     storage: Rc<RefCell<SavedState>>,
     store: Store,
     entry: Entry,
-    task: Rc<submission::Key>,
+    task: Rc<submission::LessonKey>,
 }
 
 impl Browser {
     fn new(text: &str) -> Browser {
         let lesson = lesson::read(text, ALL).unwrap();
-        let task = Rc::new(submission::Key::new(LessonRef::new(None, text), lesson));
+        let task = Rc::new(submission::LessonKey::new(LessonRef::new(None, text), lesson));
         Browser { storage: SavedState::default(), task }
     }
 
     fn open<P: Page>(&self) -> P {
         let storage = Rc::new(RefCell::new(self.storage.clone()));
         let mut store = Store::open(Box::new(storage.clone()));
-        let key = Key::answers(&self.task.about.id, Assignment::Free);
+        let key = StoreKey::answers(&self.task.about.id, Assignment::Free);
         let stored = store.read_task(store.desk(), key, &self.task);
         assert_eq!(stored.change, None);
 
@@ -76,8 +76,8 @@ impl Tab {
         &self.task.lesson
     }
 
-    fn program_key(&self, card: usize) -> Key {
-        Key::program(&self.task.about.id, None, card)
+    fn program_key(&self, card: usize) -> StoreKey {
+        StoreKey::program(&self.task.about.id, None, card)
     }
 }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline::labs::{ALL, CHALLENGES, LESSONS};
 use faultline_controller::{Environment, LessonCommand, LessonHost, PlaybackMsg};
 use faultline_course::course::{Path, lessons_of};
-use faultline_course::lesson::submission::{Key, LessonRef, Replay};
+use faultline_course::lesson::submission::{LessonKey, LessonRef, Replay};
 use faultline_course::lesson::{self, Lesson, Move, Prompt, SolutionStep, Task, TaskView};
 use faultline_sim::Span;
 use faultline_testkit::effort;
@@ -89,7 +89,7 @@ impl Learner {
         let Prompt::Try(task) = &lesson.cards[self.card].prompt else { unreachable!() };
         let expected = (task.goals.len() as u64, 1 + task.seeds);
         let work = self.host.lesson_mut().record().work.clone();
-        let key = Key::new(LessonRef::new(None, ""), lesson);
+        let key = LessonKey::new(LessonRef::new(None, ""), lesson);
         let score = Replay::new(key.into(), work).finish().unwrap();
         assert_eq!((score.goals.got, score.seeds.got), expected, "{case}");
     }

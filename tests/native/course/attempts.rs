@@ -7,7 +7,7 @@ use std::rc::Rc;
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{self, LessonRef, Replay, Work, write};
 use faultline_course::lesson::{LessonPlayer, Move, SavedState, read};
-use faultline_course::store::{Assignment, Key, Store};
+use faultline_course::store::{Assignment, Store, StoreKey};
 use faultline_play::Session;
 use faultline_sim::Span;
 use proptest::prelude::*;
@@ -20,11 +20,11 @@ use super::intake::grade_files_with;
 const TWO_GOALS: &str = "challenge Two goals\nlab raft seed=1 load=0\nwhen agreed: try Crash servers.\nallow crash\nseeds 6\n\
     limit 1s\ngoal down: A server is down.\ngoal no-leader: Nobody leads.\nsolution crash leader\n";
 
-fn key_of(text: &str) -> Rc<submission::Key> {
-    Rc::new(submission::Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()))
+fn key_of(text: &str) -> Rc<submission::LessonKey> {
+    Rc::new(submission::LessonKey::new(LessonRef::new(None, text), read(text, ALL).unwrap()))
 }
 
-fn points(key: &Rc<submission::Key>, work: &Work) -> u64 {
+fn points(key: &Rc<submission::LessonKey>, work: &Work) -> u64 {
     let mut replay = Replay::new(key.clone(), work.clone());
     while replay.advance().is_none() {}
     replay.points().got
@@ -45,7 +45,7 @@ fn points_after(attempts: &[Vec<&str>]) -> u64 {
     let key = key_of(TWO_GOALS);
     let mut store = Store::open(Box::new(Rc::new(RefCell::new(SavedState::default()))));
     let open = |store: &mut Store| {
-        store.read_task(store.desk(), Key::answers("t", Assignment::Free), &key)
+        store.read_task(store.desk(), StoreKey::answers("t", Assignment::Free), &key)
     };
 
     for nodes in attempts {

@@ -1,7 +1,7 @@
 //! Code blocks of course pages: their options, their errors, and the figures that they describe.
 
 use faultline::labs::{ALL, find};
-use faultline_course::block::{self, BLOCK_MAX, Block, Kind, OFFERS_MAX};
+use faultline_course::block::{self, BLOCK_MAX, Block, BlockKind, OFFERS_MAX};
 use faultline_course::figure::Figure;
 use faultline_course::lesson;
 use faultline_course::prose::{NAMES_MAX, Prose};
@@ -43,16 +43,16 @@ fn play(figure: &mut Figure, seconds: u64) {
 fn the_first_statement_decides_the_kind_and_the_route() {
     let own = lesson::text_of("leader-in-the-minority").unwrap();
     for (text, kind, route) in [
-        (OUTAGE, Kind::Script, "/embed/lab/breaker?script="),
-        (own, Kind::Lesson, "/embed/learn?script="),
+        (OUTAGE, BlockKind::Script, "/embed/lab/breaker?script="),
+        (own, BlockKind::Lesson, "/embed/learn?script="),
         (
             "# figure: learn=leader-in-the-minority",
-            Kind::BuiltIn,
+            BlockKind::BuiltIn,
             "/embed/learn/leader-in-the-minority?",
         ),
         (
             "# figure: compare=bully-raft run=story=minority-cut",
-            Kind::BuiltIn,
+            BlockKind::BuiltIn,
             "/embed/compare/bully-raft?story=minority-cut&",
         ),
     ] {

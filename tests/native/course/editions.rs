@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{self, CardWork, LessonRef, Replay, TaskWork, Work};
 use faultline_course::lesson::{SavedState, Screen, read};
-use faultline_course::store::{Assignment, Key, Store, StoredTask};
+use faultline_course::store::{Assignment, Store, StoreKey, StoredTask};
 use proptest::prelude::*;
 use proptest::sample::subsequence;
 use proptest::test_runner::{Config, RngSeed};
@@ -23,9 +23,10 @@ fn id_of(text: &str) -> String {
     format!("{}-{}", about.id, about.sum)
 }
 
-fn open(store: &mut Store, text: &str) -> (StoredTask, Rc<submission::Key>) {
-    let key = Rc::new(submission::Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
-    (store.read_task(store.desk(), Key::answers(&id_of(text), Assignment::Free), &key), key)
+fn open(store: &mut Store, text: &str) -> (StoredTask, Rc<submission::LessonKey>) {
+    let key =
+        Rc::new(submission::LessonKey::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
+    (store.read_task(store.desk(), StoreKey::answers(&id_of(text), Assignment::Free), &key), key)
 }
 
 fn store_with(text: &str, work: &Work, is_frame: bool) -> Store {
@@ -66,10 +67,13 @@ fn a_program_follows_its_task_and_deleted_work_does_not_return() {
     let tried = CardWork::Tried(TaskWork { program: Some("pass\n".into()), ..TaskWork::default() });
 
     let mut store = store_with(&before, &Work::from([(0, tried.clone())]), false);
-    store.add(store.desk(), &Key::program(&id_of(&before), None, 0), "pass\n");
+    store.add(store.desk(), &StoreKey::program(&id_of(&before), None, 0), "pass\n");
     assert_eq!(open(&mut store, &after).0.work, Work::from([(1, tried)]));
-    assert_eq!(store.get(store.desk(), &Key::program(&id_of(&after), None, 1)).unwrap(), "pass\n");
+    assert_eq!(
+        store.get(store.desk(), &StoreKey::program(&id_of(&after), None, 1)).unwrap(),
+        "pass\n"
+    );
 
-    store.start_over(store.desk(), &[Key::answers(&id_of(&after), Assignment::Free)]);
+    store.start_over(store.desk(), &[StoreKey::answers(&id_of(&after), Assignment::Free)]);
     assert_eq!(open(&mut store, &after).0.work, Work::new());
 }

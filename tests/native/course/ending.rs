@@ -8,7 +8,7 @@ use faultline::labs::ALL;
 use faultline_course::course::{Item, PATHS, Path, Place, Record};
 use faultline_course::lesson::submission::{self, CardWork, LessonRef, TaskWork, Work, saved_work};
 use faultline_course::lesson::{self, LessonPlayer, Listed, Move, Prompt, SavedState, Screen};
-use faultline_course::store::{Assignment, Key, LessonReview, Mistakes, Store};
+use faultline_course::store::{Assignment, LessonReview, Mistakes, Store, StoreKey};
 
 fn finished(items: impl IntoIterator<Item = Item>) -> Record {
     let mut record = Record::default();
@@ -29,7 +29,7 @@ fn store_work(store: &mut Store, listed: &Listed, assignment: Assignment, mut le
         about.seed = Some(7);
         lesson = lesson.with_seed(7);
     }
-    let key = submission::Key::new(about, lesson);
+    let key = submission::LessonKey::new(about, lesson);
 
     let take = |count: &mut usize| std::mem::replace(count, count.saturating_sub(1)) > 0;
     let mut work = Work::new();
@@ -50,7 +50,7 @@ fn store_work(store: &mut Store, listed: &Listed, assignment: Assignment, mut le
     }
 
     let saved = saved_work("", &key.about, &key.lesson, &work);
-    store.add(store.desk(), &Key::answers(listed.id, assignment), &saved);
+    store.add(store.desk(), &StoreKey::answers(listed.id, assignment), &saved);
 }
 
 #[test]
@@ -143,8 +143,10 @@ fn following_the_suggested_challenges_solves_each_challenge_of_the_path_once() {
 fn repeating_asks_the_missed_question_and_the_skipped_task_and_then_frees_the_lesson() {
     let id = "leader-in-the-minority";
     let text = lesson::text_of(id).unwrap();
-    let key =
-        submission::Key::new(LessonRef::new(Some(id), text), lesson::read(text, ALL).unwrap());
+    let key = submission::LessonKey::new(
+        LessonRef::new(Some(id), text),
+        lesson::read(text, ALL).unwrap(),
+    );
 
     // The first and the third card have tasks. Only the second answer is right.
     let work = Work::from([(1, CardWork::Answered(0)), (3, CardWork::Answered(3))]);

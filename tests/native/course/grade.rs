@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    CardWork, Key, LessonRef, Replay, Score, TaskWork, TimedAction, Work, for_name, saved_work,
-    write,
+    CardWork, LessonKey, LessonRef, Replay, Score, TaskWork, TimedAction, Work, for_name,
+    saved_work, write,
 };
 use faultline_course::lesson::{
     Lesson, LessonPlayer, Prompt, SolutionStep, Task, check, read, text_of,
@@ -96,7 +96,7 @@ impl OpenedLesson {
     }
 
     fn write_submission(&self, name: &str, work: &Work) -> String {
-        let key = Rc::new(Key::new(self.lesson_ref.clone(), self.lesson.clone()));
+        let key = Rc::new(LessonKey::new(self.lesson_ref.clone(), self.lesson.clone()));
         let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         write(name, &key, work, &score)
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    CardWork, Fraction, Key, LessonRef, Replay, Work, write,
+    CardWork, Fraction, LessonKey, LessonRef, Replay, Work, write,
 };
 use faultline_course::lesson::{Prompt, read};
 use faultline_grading::{AttemptPolicy, ClassList, GradebookOptions, Row, gradebook, questions};
@@ -161,7 +161,7 @@ fn a_revealed_solution_earns_no_points() {
 
 /// Returns a submission that picks this choice for every question.
 pub fn quiz_submission(lesson: &str, name: &str, choice: usize) -> String {
-    let key = Rc::new(Key::new(LessonRef::new(None, lesson), read(lesson, ALL).unwrap()));
+    let key = Rc::new(LessonKey::new(LessonRef::new(None, lesson), read(lesson, ALL).unwrap()));
     let asks = key
         .lesson
         .cards
@@ -237,10 +237,10 @@ fn a_round_has_a_title_in_the_gradebook_and_can_be_named_by_it() {
 
 #[test]
 fn the_table_of_questions_has_no_markup() {
-    use faultline_course::lesson::submission::Answer;
+    use faultline_course::lesson::submission::FirstAnswer;
 
     let question = "{leader} crashes *after* it has saved. What does `n2` do?".into();
-    let answer = Answer { question, choice: "It *waits*".into(), is_right: false };
+    let answer = FirstAnswer { question, choice: "It *waits*".into(), is_right: false };
     let row = Row { answers_given: vec![answer], ..graded_row("Ada", "", "A", 0) };
     let shown = questions(&[row]).remove(0);
     assert_eq!(shown.question, "The leader crashes after it has saved. What does n2 do?");

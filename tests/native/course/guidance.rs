@@ -2,7 +2,7 @@
 
 use faultline::labs::{ALL, CHALLENGES, LESSONS};
 use faultline_course::lesson::paper::{PaperPrompt, PaperQuestion, paper_cards};
-use faultline_course::lesson::submission::{Key, LessonRef, Replay};
+use faultline_course::lesson::submission::{LessonKey, LessonRef, Replay};
 use faultline_course::lesson::{
     GuessingStrategy, Lesson, LessonPlayer, Move, Prompt, check, giveaway_warnings, read, text_of,
 };
@@ -105,7 +105,7 @@ fn the_page_and_the_worksheet_shuffle_choices_identically() {
             .collect();
 
         assert_eq!(offers, question.choices.iter().map(|it| it.text.clone()).collect::<Vec<_>>());
-        let Prompt::Ask(faultline_course::lesson::Question {
+        let Prompt::Ask(faultline_course::lesson::LessonQuestion {
             offers: faultline_course::lesson::Offers::Choices(written),
             ..
         }) = &card.prompt
@@ -347,7 +347,7 @@ fn is_goal_reached_with_frame_length(limit_ms: u64, frame_ms: u64) -> bool {
     }
 
     let is_done = player.card_view(&session).is_done;
-    let key = Key::new(LessonRef::new(None, &text), read(&text, ALL).unwrap());
+    let key = LessonKey::new(LessonRef::new(None, &text), read(&text, ALL).unwrap());
     let score = Replay::new(key.into(), player.record().work.clone()).finish().unwrap();
     assert_eq!(score.is_full(), is_done, "the replay agrees, with frames of {frame_ms} ms");
     is_done

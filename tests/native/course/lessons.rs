@@ -3,7 +3,7 @@
 use faultline::labs::{ALL, CHALLENGES, LESSONS};
 use faultline_play::Session;
 
-use faultline_course::lesson::submission::{Key, LessonRef};
+use faultline_course::lesson::submission::{LessonKey, LessonRef};
 use faultline_course::lesson::*;
 use faultline_sim::Span;
 use faultline_testkit::effort;
@@ -32,7 +32,7 @@ fn format_errors(errors: &[faultline_play::ScriptError]) -> String {
 fn play_lesson(id: &str, wrong: bool) -> Vec<CardView> {
     let lesson = load_lesson(id);
     let (mut player, mut session) = LessonPlayer::begin(lesson.clone(), 0).unwrap();
-    let key = Key::new(LessonRef::default(), lesson);
+    let key = LessonKey::new(LessonRef::default(), lesson);
     let mut seen = Vec::new();
 
     loop {

@@ -8,7 +8,7 @@ use faultline::labs::ALL;
 use faultline_course::course::{Place, Progress, tasks};
 use faultline_course::lesson::submission::LessonRef;
 use faultline_course::lesson::{self, text_of};
-use faultline_play::share::embed::messages::{HostRequest, Request, RequestError};
+use faultline_play::share::embed::messages::{FrameRequest, HostRequest, RequestError};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
@@ -135,7 +135,7 @@ proptest! {
     #[test]
     fn parsing_a_host_request_preserves_the_id_and_action_text(id in "[ -~é💥]{0,16}", act in "[ -~\n\té💥]{0,40}") {
         let sent = json!({"ns": "faultline", "v": 1, "id": id, "type": "inject", "act": act});
-        prop_assert_eq!(HostRequest::read(&sent.to_string()), Ok(HostRequest { id, request: Request::Inject { act } }));
+        prop_assert_eq!(HostRequest::read(&sent.to_string()), Ok(HostRequest { id, request: FrameRequest::Inject { act } }));
     }
 
     #[test]

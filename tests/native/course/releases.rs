@@ -9,7 +9,7 @@ use faultline_course::lesson::submission::{
     write,
 };
 use faultline_course::lesson::{Prompt, SavedState, read, text_of};
-use faultline_course::store::{Assignment, Key, Store};
+use faultline_course::store::{Assignment, Store, StoreKey};
 use faultline_grading::Row;
 
 use super::gradebook::quiz_submission;
@@ -82,7 +82,7 @@ fn the_published_solution_earns_nothing_with_an_added_line() {
     let solution = task.assignment.as_ref().unwrap().solution.as_ref().unwrap();
     let program = format!("{}\nx = 0\n", solution.text);
 
-    let key = submission::Key::new(LessonRef::new(Some(id), text), lesson);
+    let key = submission::LessonKey::new(LessonRef::new(Some(id), text), lesson);
     let (text, _) = submit_program("Ben", key, &program).unwrap();
     let row = grade_files(&[("work.txt", text.as_bytes())]).remove(0);
     assert_eq!((row.points.map(|it| it.got), row.shown_how), (Some(0), 1));
@@ -93,7 +93,7 @@ fn submit_after_correction(typed: &str, corrected: &str) -> String {
     let (seed, lesson) = for_name(&read(&quiz(), ALL).unwrap(), typed).unwrap();
     let about = LessonRef { seed: Some(seed), ..LessonRef::new(None, &quiz()) };
     let work = Work::from([(0, CardWork::Answered(0))]);
-    let place = Key::answers("quiz", Assignment::Seeded);
+    let place = StoreKey::answers("quiz", Assignment::Seeded);
 
     let mut store = Store::open(Box::new(Rc::new(RefCell::new(SavedState::default()))));
     let desk = store.set_name(typed);
@@ -101,7 +101,7 @@ fn submit_after_correction(typed: &str, corrected: &str) -> String {
     store.correct_name(corrected);
 
     let about = Submission::from_saved(&store.get(desk, &place).unwrap()).unwrap().about;
-    let key = Rc::new(submission::Key::new(about, lesson));
+    let key = Rc::new(submission::LessonKey::new(about, lesson));
     let work = store.read_task(desk, place, &key).work;
     write(corrected, &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
 }

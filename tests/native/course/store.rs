@@ -7,10 +7,10 @@ use std::sync::LazyLock;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    self, CardWork, Change, LessonRef, TaskWork, Work, find_in_plain, saved_work,
+    self, CardWork, Invalidation, LessonRef, TaskWork, Work, find_in_plain, saved_work,
 };
 use faultline_course::lesson::{self, Lesson, Prompt, SavedState};
-use faultline_course::store::{Assignment, Entry, Key, Storage, Store, Transfer};
+use faultline_course::store::{Assignment, Entry, Storage, Store, StoreKey, Transfer};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
@@ -20,8 +20,8 @@ const TASK: &str = "leader-in-the-minority";
 thread_local! {
     static LESSON: LazyLock<Lesson> =
         LazyLock::new(|| lesson::read(lesson::text_of(TASK).unwrap(), ALL).unwrap());
-    static ANSWER_KEY: Rc<submission::Key> =
-        Rc::new(submission::Key::new(about(), LESSON.with(|it| Lesson::clone(it))));
+    static ANSWER_KEY: Rc<submission::LessonKey> =
+        Rc::new(submission::LessonKey::new(about(), LESSON.with(|it| Lesson::clone(it))));
 }
 
 /// A browser's local storage.
@@ -74,7 +74,7 @@ struct Tab {
     store: Store,
     answers: Entry,
     work: Work,
-    change: Option<Change>,
+    change: Option<Invalidation>,
     draft: Entry,
 }
 
@@ -119,12 +119,12 @@ impl Tab {
     }
 }
 
-fn answers() -> Key {
-    Key::answers(TASK, Assignment::Free)
+fn answers() -> StoreKey {
+    StoreKey::answers(TASK, Assignment::Free)
 }
 
-fn draft() -> Key {
-    Key::draft("workbench", "pass")
+fn draft() -> StoreKey {
+    StoreKey::draft("workbench", "pass")
 }
 
 fn cards_with(is_wanted: fn(&Prompt) -> bool) -> Vec<usize> {
@@ -386,9 +386,9 @@ fn a_success_that_no_longer_replays_is_kept_and_gives_way() {
     change_task(&browser, env!("CARGO_PKG_VERSION"));
 
     let mut tab = Tab::open(&browser);
-    assert_eq!((&tab.work, tab.change), (&answered(&[(0, 1)]), Some(Change::Task)));
+    assert_eq!((&tab.work, tab.change), (&answered(&[(0, 1)]), Some(Invalidation::Task)));
     tab.save();
-    assert_eq!(Tab::open(&browser).change, Some(Change::Task));
+    assert_eq!(Tab::open(&browser).change, Some(Invalidation::Task));
 
     tab.solve();
     let tab = Tab::open(&browser);
@@ -403,7 +403,7 @@ fn a_released_success_that_misses_the_goals_is_unfinished() {
     let tab = Tab::open(&Browser::with(&[("lesson-leader-in-the-minority-work", &text)]));
 
     let unfinished = Work::from([(first_task(), CardWork::Tried(TaskWork::default()))]);
-    assert_eq!((tab.work, tab.change), (unfinished, Some(Change::Task)));
+    assert_eq!((tab.work, tab.change), (unfinished, Some(Invalidation::Task)));
 }
 
 #[test]
@@ -412,7 +412,7 @@ fn work_with_the_seed_of_another_name_starts_again() {
     let text = LESSON.with(|lesson| saved_work("", &seeded, lesson, &answered(&[(0, 1)])));
     let tab = Tab::open(&Browser::with(&[("lesson-leader-in-the-minority-work", &text)]));
 
-    assert_eq!((tab.work, tab.change), (Work::new(), Some(Change::Name)));
+    assert_eq!((tab.work, tab.change), (Work::new(), Some(Invalidation::Name)));
     assert_eq!(tab.store.versions(tab.store.desk(), &answers()), [text]);
 }
 
@@ -430,15 +430,15 @@ fn a_task_that_is_merely_open_writes_nothing() {
 fn a_corrected_name_keeps_homework_and_programs() {
     let browser = Browser::default();
     let mut store = browser.tab_of("Ada").store;
-    let homework = Key::answers(TASK, Assignment::Homework);
-    let program = |name| Key::program("two-phase-commit", Some(name), 0);
+    let homework = StoreKey::answers(TASK, Assignment::Homework);
+    let program = |name| StoreKey::program("two-phase-commit", Some(name), 0);
     store.add(store.desk(), &homework, &format_work("Ada", &answered(&[(0, 2)])));
     store.add(store.desk(), &program("Ada"), "x = 1");
     assert!(store.correct_name("Ada & Ben"));
 
     let work_of = |name| {
         let store = browser.tab_of(name).store;
-        let get = |key: &Key| store.get(store.desk(), key);
+        let get = |key: &StoreKey| store.get(store.desk(), key);
         (parse(get(&homework).as_deref()), get(&program(name)))
     };
     assert_eq!(work_of("Ada"), (Work::new(), None));
@@ -526,7 +526,7 @@ fn a_full_storage_is_reported_and_gets_the_work_once_it_has_room() {
 fn the_storage_of_one_learner_opens_whole_under_their_name() {
     let answers = format_work("Ada Lovelace", &answered(&[(0, 2)]));
     let free_answers = format_work("", &answered(&[(1, 0)]));
-    let old_draft = Key::draft("workbench", "pass");
+    let old_draft = StoreKey::draft("workbench", "pass");
     let browser = Browser::with(&[
         ("theme", "dark"),
         ("name", "ada lovelace"),
@@ -542,17 +542,17 @@ fn the_storage_of_one_learner_opens_whole_under_their_name() {
     let store = browser.store();
     let get = |key| store.get(store.desk(), &key).unwrap_or_default();
     assert_eq!(store.name().as_deref(), Some("Ada Lovelace"));
-    assert_eq!(get(Key::answers(TASK, Assignment::Seeded)), answers);
-    assert_eq!(get(Key::answers(TASK, Assignment::Free)), free_answers);
+    assert_eq!(get(StoreKey::answers(TASK, Assignment::Seeded)), answers);
+    assert_eq!(get(StoreKey::answers(TASK, Assignment::Free)), free_answers);
     assert_eq!(
-        [get(Key::done("slow-or-wrong")), get(Key::position(TASK, Assignment::Free))],
+        [get(StoreKey::done("slow-or-wrong")), get(StoreKey::position(TASK, Assignment::Free))],
         ["done", "2"]
     );
     assert_eq!(
-        [get(Key::program("two-phase-commit", None, 0)), get(old_draft)],
+        [get(StoreKey::program("two-phase-commit", None, 0)), get(old_draft)],
         ["x = 1", "x = 2"]
     );
-    assert_eq!(get(Key::draft("system", "users -> web")), "users -> we");
+    assert_eq!(get(StoreKey::draft("system", "users -> web")), "users -> we");
     assert_eq!(browser.get("theme").as_deref(), Some("dark"));
 }
 
@@ -582,12 +582,13 @@ fn work_that_a_release_saved_under_several_names_stays_with_them() {
 
     let work_of = |name: &str| {
         let Tab { store, draft, .. } = browser.tab_of(name);
-        let work =
-            parse(store.get(store.desk(), &Key::answers(TASK, Assignment::Homework)).as_deref());
+        let work = parse(
+            store.get(store.desk(), &StoreKey::answers(TASK, Assignment::Homework)).as_deref(),
+        );
         let keys = [
-            Key::position(TASK, Assignment::Homework),
-            Key::program("two-phase-commit", Some(name), 0),
-            Key::done("slow-or-wrong"),
+            StoreKey::position(TASK, Assignment::Homework),
+            StoreKey::program("two-phase-commit", Some(name), 0),
+            StoreKey::done("slow-or-wrong"),
         ];
 
         let values = keys.map(|key| store.get(store.desk(), &key).unwrap_or_default());

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    CardWork, Key, LessonRef, Replay, TaskWork, Work, for_name, write,
+    CardWork, LessonKey, LessonRef, Replay, TaskWork, Work, for_name, write,
 };
 use faultline_course::lesson::{LessonPlayer, Prompt, read, text_of, without_solutions};
 use faultline_course::outage::{OnCallShift, Plan};
@@ -55,7 +55,7 @@ fn start_and_submit(
         }
     };
 
-    let key = Rc::new(Key::new(about, lesson));
+    let key = Rc::new(LessonKey::new(about, lesson));
     let work = Work::from([(0, work)]);
     write("Ada & Ben", &key, &work, &Replay::new(key.clone(), work.clone()).finish().unwrap())
 }

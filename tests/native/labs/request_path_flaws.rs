@@ -3,7 +3,7 @@
 //! exposes the flaw) on the `as-printed` variant, which runs the course's code.
 
 use faultline::labs;
-use faultline_play::{Limits, Outcome, Script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, watch_script};
 use faultline_sim::trace::Cause;
 use faultline_sim::view::Value;
 use faultline_sim::{Input, Span, Step, Time};
@@ -11,7 +11,7 @@ use faultline_sim::{Input, Span, Step, Time};
 /// The run of a flaw's witness script on the `as-printed` variant, which has the course's original code.
 struct WitnessRun {
     steps: Vec<Step>,
-    outcome: Outcome,
+    outcome: ScriptOutcome,
 }
 
 fn play_witness(lab: &str, flaw: &str) -> WitnessRun {

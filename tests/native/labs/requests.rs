@@ -4,7 +4,7 @@ use faultline_kit::Run;
 use faultline_play::Script;
 use faultline_play::analysis::search::run_until;
 use faultline_sim::faults::FaultRecord;
-use faultline_sim::stage::{Look, Request};
+use faultline_sim::stage::{Look, StagedRequest};
 use faultline_sim::{Input, Span, Time};
 
 /// Returns a run with four busy threads and a long queue.
@@ -15,11 +15,15 @@ fn overloaded_run() -> Box<dyn Run> {
     run
 }
 
-fn requests_on_stage(run: &dyn Run) -> Vec<(Request, Look)> {
+fn requests_on_stage(run: &dyn Run) -> Vec<(StagedRequest, Look)> {
     run.scene().drawn_requests()
 }
 
-fn inject_request_fault(run: &mut dyn Run, request: Request, fault: &str) -> Result<usize, String> {
+fn inject_request_fault(
+    run: &mut dyn Run,
+    request: StagedRequest,
+    fault: &str,
+) -> Result<usize, String> {
     let input = Input::Fault(request.node, fault.replace("it", &request.number.to_string()));
     run.apply(&input).map(|step| step.sent.len()).map_err(|error| error.0)
 }

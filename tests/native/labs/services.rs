@@ -2,7 +2,7 @@
 
 use faultline::labs::find;
 use faultline_kit::Lab;
-use faultline_play::{Limits, Outcome, Script, Session, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, Session, run_script};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::{Cause, Latency, Span, Step, Time};
 use faultline_testkit::played_script;
@@ -15,7 +15,7 @@ fn service_labs() -> impl Iterator<Item = &'static Lab> {
     SERVICE_LAB_IDS.into_iter().map(|id| find(id).expect("there is such a lab"))
 }
 
-fn play_script_text(text: &str) -> Outcome {
+fn play_script_text(text: &str) -> ScriptOutcome {
     let script: Script = text.parse().unwrap_or_else(|error| panic!("{error}\n{text}"));
     let outcome = run_script(&script, Limits::default()).expect("the script is valid");
     assert_eq!(outcome.problems, [], "{text}");
@@ -77,7 +77,7 @@ fn no_scenario_action_waits_for_a_condition() {
 }
 
 /// Continues the run for the longest trouble-free period that is needed to confirm a recovery, and returns the scene.
-fn scene_after_quiet_period(outcome: &faultline_play::Outcome) -> faultline_sim::Scene {
+fn scene_after_quiet_period(outcome: &faultline_play::ScriptOutcome) -> faultline_sim::Scene {
     let mut run = outcome.run.snapshot();
     let end = outcome.time + faultline_sim::faults::HOLD_MAX;
     while run.next_at().is_some_and(|next| next <= end) {

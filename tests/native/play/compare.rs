@@ -3,7 +3,7 @@
 use faultline::labs;
 use faultline_kit::{Setup, VariantKind};
 use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
-use faultline_play::analysis::compare::{Figure, Kind, Request, Runs, Sweep};
+use faultline_play::analysis::compare::{ComparisonKind, ComparisonRequest, Figure, Runs, Sweep};
 use faultline_play::script::read_action;
 use faultline_play::share::link::Playhead;
 use faultline_play::{Limits, Script, Session, run_script};
@@ -16,15 +16,15 @@ fn time_from_ms(ms: u64) -> Time {
     Time(ms * 1_000)
 }
 
-fn prepared_comparison(request: &Request) -> Runs {
+fn prepared_comparison(request: &ComparisonRequest) -> Runs {
     let mut comparison = Runs::new(request.kind, &request.parts).expect("it starts");
     while !comparison.prepare(STEP_BUDGET) {}
     comparison
 }
 
-fn parse_request(subject: &str, query: &[(&str, &str)]) -> Request {
+fn parse_request(subject: &str, query: &[(&str, &str)]) -> ComparisonRequest {
     let query: Vec<_> = query.iter().map(|(n, v)| (n.to_string(), v.to_string())).collect();
-    Request::read(subject, &query, labs::ALL).unwrap_or_else(|why| panic!("{why}"))
+    ComparisonRequest::read(subject, &query, labs::ALL).unwrap_or_else(|why| panic!("{why}"))
 }
 
 fn find_metric(comparison: &Runs, name: &str) -> Figure {
@@ -57,7 +57,7 @@ fn forked_session(count: u8) -> Session {
 fn forked_runs_first_differ_at_the_forking_action() {
     let mut session = forked_session(2);
     let acted = session.inputs().next().unwrap().clone();
-    let request = Request::of_runs(&mut session).expect("there are two runs");
+    let request = ComparisonRequest::of_runs(&mut session).expect("there are two runs");
     let comparison = prepared_comparison(&request);
     let difference = comparison.sides()[1].differs().expect("they differ");
     assert_eq!((difference.step, difference.time), (acted.step, acted.time));
@@ -71,7 +71,7 @@ fn forked_runs_first_differ_at_the_forking_action() {
 
 #[test]
 fn the_first_difference_does_not_depend_on_the_size_of_the_slices() {
-    let request = Request::of_runs(&mut forked_session(2)).expect("there are two runs");
+    let request = ComparisonRequest::of_runs(&mut forked_session(2)).expect("there are two runs");
     let [whole, sliced @ ..] = [u64::MAX, 3, 50].map(|steps| {
         let mut comparison = Runs::new(request.kind, &request.parts).expect("it starts");
         while !comparison.prepare(steps) {}
@@ -84,7 +84,7 @@ fn the_first_difference_does_not_depend_on_the_size_of_the_slices() {
 
 #[test]
 fn four_run_comparison_keeps_run_names_and_uses_the_first_as_baseline() {
-    let request = Request::of_runs(&mut forked_session(4)).unwrap();
+    let request = ComparisonRequest::of_runs(&mut forked_session(4)).unwrap();
     let comparison = prepared_comparison(&request);
     let names: Vec<&str> = comparison.sides().iter().map(|side| side.name.as_str()).collect();
     assert_eq!(names, ["First run", "Second run", "Third run", "Fourth run"]);
@@ -98,7 +98,7 @@ fn identical_runs_have_no_divergence() {
     let raft = labs::find("raft").unwrap();
     let script: Script = raft.scenario("leader-crash").unwrap().script.parse().unwrap();
     let setups = [script.setup.clone(), script.setup.clone()];
-    let comparison = prepared_comparison(&Request::of_setups(&script, &setups));
+    let comparison = prepared_comparison(&ComparisonRequest::of_setups(&script, &setups));
     assert_eq!((comparison.sides()[1].differs(), comparison.first_divergence()), (None, None));
     assert!(comparison.figures().iter().chain(&comparison.verdicts()).all(|f| !f.differs));
 }
@@ -379,7 +379,8 @@ fn stepping_by_message_keeps_the_clocks_synchronized() {
 
 #[test]
 fn action_after_rewinding_recomputes_the_divergence_point() {
-    let mut comparison = prepared_comparison(&Request::of_runs(&mut forked_session(2)).unwrap());
+    let mut comparison =
+        prepared_comparison(&ComparisonRequest::of_runs(&mut forked_session(2)).unwrap());
     assert!(comparison.sides()[1].differs().is_some());
     comparison.seek(time_from_ms(500), STEP_BUDGET);
     comparison.act(0, &[Input::Pause(NodeId::server(1))]);
@@ -392,7 +393,12 @@ fn action_after_rewinding_recomputes_the_divergence_point() {
 fn as_printed_and_corrected_variants_can_be_compared_in_every_lab() {
     for lab in labs::ALL {
         let request = parse_request(lab.id, &[]);
-        assert_eq!((request.kind == Kind::Setups, request.parts.len()), (true, 2), "{}", lab.id);
+        assert_eq!(
+            (request.kind == ComparisonKind::Setups, request.parts.len()),
+            (true, 2),
+            "{}",
+            lab.id
+        );
         prepared_comparison(&request);
 
         let printed = lab.variants.iter().find(|v| v.kind == VariantKind::AsPrinted);
@@ -449,14 +455,14 @@ fn url_encodes_the_entire_comparison() {
     other.set_variant("as-printed").unwrap();
     other.set_param("heartbeat_ms", 20).unwrap();
 
-    let setups = Request::of_setups(&script, &[script.setup.clone(), other]);
+    let setups = ComparisonRequest::of_setups(&script, &[script.setup.clone(), other]);
     assert_eq!(setups.parts[1].name, "as-printed, Heartbeat interval 20 ms, seed 9");
-    for request in [setups, Request::of_runs(&mut forked_session(3)).unwrap()] {
+    for request in [setups, ComparisonRequest::of_runs(&mut forked_session(3)).unwrap()] {
         let (what, query) = &request.address;
-        let again = Request::read(what, query, labs::ALL).unwrap();
+        let again = ComparisonRequest::read(what, query, labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.notices.is_empty());
 
-        let scripts = |request: &Request| {
+        let scripts = |request: &ComparisonRequest| {
             request
                 .parts
                 .iter()
@@ -479,7 +485,8 @@ fn comparison_url_includes_actions_applied_after_loading() {
 
         comparison.seek(time_from_ms(1_500), STEP_BUDGET);
         comparison.act(0, &[Input::Crash(NodeId::server(2))]);
-        let again = Request::read(what, &comparison.query(opened, &at), labs::ALL).unwrap();
+        let again =
+            ComparisonRequest::read(what, &comparison.query(opened, &at), labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.at == Some(time_from_ms(1_500)), "{what}");
         assert_eq!(again.story, request.story);
 
@@ -496,7 +503,8 @@ fn comparison_url_includes_actions_applied_after_loading() {
 #[test]
 fn invalid_url_error_lists_the_valid_values() {
     let none = Vec::new();
-    let why = Request::read("nothing", &none, labs::ALL).err().expect("there is no such lab");
+    let why =
+        ComparisonRequest::read("nothing", &none, labs::ALL).err().expect("there is no such lab");
     assert!(why.contains("raft") && why.contains("bully-raft"), "{why}");
     let notices =
         parse_request("raft", &[("b", "variant=none"), ("scenario", "none"), ("at", "x")]).notices;

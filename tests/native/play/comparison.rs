@@ -3,7 +3,7 @@
 use faultline::labs::raft;
 use faultline_kit::Setup;
 use faultline_play::Session;
-use faultline_play::analysis::compare::{Request, *};
+use faultline_play::analysis::compare::{ComparisonRequest, *};
 use faultline_sim::{Input, NodeId, Span, Time};
 
 fn raft_session() -> Session {
@@ -16,7 +16,7 @@ fn comparison_of_two_seeds() -> Runs {
     let script = raft_session().script();
     let mut other = script.setup.clone();
     other.seed = 2;
-    let request = Request::of_setups(&script, &[script.setup.clone(), other]);
+    let request = ComparisonRequest::of_setups(&script, &[script.setup.clone(), other]);
     let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(10_000) {}
     runs

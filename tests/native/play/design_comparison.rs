@@ -2,7 +2,7 @@
 
 use faultline_course::lesson::{LessonPlayer, read};
 use faultline_kit::Setup;
-use faultline_play::analysis::compare::{DesignBaseline, Request, Runs};
+use faultline_play::analysis::compare::{ComparisonRequest, DesignBaseline, Runs};
 use faultline_play::script::read_with;
 use faultline_play::{Script, Session};
 use faultline_sim::Time;
@@ -15,7 +15,7 @@ fn retry_storm(queue: u32) -> Script {
 
 #[test]
 fn the_cure_of_the_retry_storm_is_reported_as_an_improvement() {
-    let request = Request::of_designs(&retry_storm(15), &retry_storm(200).setup);
+    let request = ComparisonRequest::of_designs(&retry_storm(15), &retry_storm(200).setup);
     let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
 
@@ -77,7 +77,7 @@ const WITH_JOBS: &str = "users people\nservice web\nservice api\nqueue jobs\nser
 fn compared(design: &str, action: &str, edited: &str) -> Runs {
     let [before, after] = [design, edited].map(|text| read_with(text, &[&LAB]).unwrap().setup);
     let script = read_with(&format!("{before}\n1s {action}\n"), &[&LAB]).unwrap();
-    let request = Request::of_designs(&script.for_design(after), &before);
+    let request = ComparisonRequest::of_designs(&script.for_design(after), &before);
     let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
     runs
@@ -127,7 +127,8 @@ fn a_comparison_leads_with_damage_that_only_one_design_has() {
         read_with(&text, &[&LAB]).unwrap()
     };
 
-    let request = Request::of_designs(&script(" delay=1s"), &script(" deliveries=1").setup);
+    let request =
+        ComparisonRequest::of_designs(&script(" delay=1s"), &script(" deliveries=1").setup);
     let mut runs = Runs::new(request.kind, &request.parts).unwrap();
     while !runs.prepare(5_000) {}
 

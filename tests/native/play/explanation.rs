@@ -1,6 +1,6 @@
 //! The count and "What caused this?". Each lab's random runs check the same properties.
 
-use faultline_play::analysis::causes::Question;
+use faultline_play::analysis::causes::CauseQuestion;
 use faultline_play::explain::faults::Fault;
 use faultline_play::explain::press::Presses;
 use faultline_testkit::effort;
@@ -40,7 +40,7 @@ fn a_replay_keeps_the_place_of_an_input_among_simultaneous_events() {
     let session =
         session_after(&"lab raft\n@2 crash n1\n@4 crash n2\n1s crash n3\n5s stop".parse().unwrap());
     assert!(session.service().failed && session.inputs().any(|it| it.crowded));
-    check_experiment(&session, Question::Failure);
+    check_experiment(&session, CauseQuestion::Failure);
 }
 
 #[test]

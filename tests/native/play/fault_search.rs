@@ -5,7 +5,7 @@ use faultline_kit::Setup;
 use faultline_play::analysis::search::{
     Counterexample, Plan, RUNS, Search, Target, applicable_promises,
 };
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 
 /// Returns a search plan for the setup in a script's first line.
 fn search_plan(setup: &str, target: &str) -> Plan {
@@ -28,7 +28,7 @@ fn find_counterexample(setup: &str, target: &str) -> Counterexample {
         .clone()
 }
 
-fn replay_with_variant(found: &Counterexample, variant: &str) -> Outcome {
+fn replay_with_variant(found: &Counterexample, variant: &str) -> ScriptOutcome {
     let script: Script = found.to_string().parse().expect("what is printed can be read");
     let script = script.with_variant(variant).expect("the lab has this variant");
     run_script(&script, Limits::default()).expect("it starts")

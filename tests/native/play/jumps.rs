@@ -3,7 +3,7 @@
 
 use faultline::labs::ALL;
 use faultline_kit::Setup;
-use faultline_play::{Mark, Script, Session};
+use faultline_play::{Script, Session, StepMark};
 use faultline_sim::{Step, Time};
 
 /// Length of a jump in steps. Most of these steps are recorded without text.
@@ -41,7 +41,7 @@ fn an_outline_has_the_mark_of_the_full_record_and_no_text() {
     for _ in 0..200 {
         let step = full.step().unwrap();
         let outline = outlined.step_outline().unwrap();
-        assert_eq!(Mark::of(&outline), Mark::of(&step));
+        assert_eq!(StepMark::of(&outline), StepMark::of(&step));
         assert!(has_text(&step) && !has_text(&outline), "{step:?}");
     }
 }

@@ -5,13 +5,13 @@ use faultline_kit::{Lab, Setup};
 use faultline_play::analysis::search::{Attack, attack};
 use faultline_play::script::{Line, read_line, read_with};
 use faultline_play::share::link::{
-    self, HASH_MAX, Link, Look, Reader, Reading, pairs, read_actions,
+    self, HASH_MAX, Link, Look, ParsedLink, Reader, pairs, read_actions,
 };
 use faultline_play::{Halt, Limits, Script, Session, run_script};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{Span, Time};
 
-fn parse_link(lab: &'static Lab, hash: &str) -> Reading {
+fn parse_link(lab: &'static Lab, hash: &str) -> ParsedLink {
     let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
     assert_eq!(path, format!("/lab/{}", lab.id));
     let (query, damaged) = link::unpack(&link::pairs(query));
@@ -167,7 +167,7 @@ fn link_parameters_override_the_scenario_setup() {
 fn invalid_link_parameters_are_reported_and_skipped() {
     let lab = &faultline::labs::raft::LAB;
     let told = |query: &str| {
-        let Reading { link, notices } = parse_link(lab, &format!("/lab/raft?{query}"));
+        let ParsedLink { link, notices } = parse_link(lab, &format!("/lab/raft?{query}"));
         assert!(link.setup.start().is_ok(), "{query}");
         (link, notices)
     };
@@ -185,7 +185,7 @@ fn invalid_link_parameters_are_reported_and_skipped() {
     let reading =
         parse_link(lab, &format!("/lab/raft?seed=7&{refused}&f=k1@1000&d=0123456789abcdef"));
     assert_eq!(reading.notices, [""; 0]);
-    let Reading { link, notices } = reading.startable();
+    let ParsedLink { link, notices } = reading.startable();
     assert!(notices[0].contains("choose job=none") && notices.len() == 1, "{notices:?}");
     let printed = Setup::new(lab, 7).to_string().replace("corrected", "as-printed");
     assert_eq!((link.setup.to_string(), link.digest), (printed, None), "only the job is left out");
@@ -285,10 +285,10 @@ fn any_query_parses_into_a_link_that_round_trips() {
         }
 
         let (query, _) = link::unpack(&link::pairs(&text));
-        let Reading { link, notices } = Link::read(lab, &query);
+        let ParsedLink { link, notices } = Link::read(lab, &query);
         // Printing the parsed link gives a link that parses without notices.
         let again = parse_link(lab, &link.hash());
-        assert_eq!(again, Reading { link, notices: Vec::new() }, "{text}");
+        assert_eq!(again, ParsedLink { link, notices: Vec::new() }, "{text}");
         readable += u64::from(notices.is_empty());
     }
 
@@ -394,11 +394,11 @@ fn recorded_link() -> Link {
 }
 
 /// Parses a possibly damaged fragment, and collects all notices.
-fn parse_possibly_damaged_link(hash: &str) -> Reading {
+fn parse_possibly_damaged_link(hash: &str) -> ParsedLink {
     let (_, query) = hash.split_once('?').unwrap_or((hash, ""));
     let (query, damaged) = link::unpack(&link::pairs(query));
     let reading = Link::read(&faultline::labs::raft::LAB, &query);
-    Reading { notices: [damaged, reading.notices].concat(), ..reading }
+    ParsedLink { notices: [damaged, reading.notices].concat(), ..reading }
 }
 
 #[test]
@@ -413,7 +413,7 @@ fn truncation_is_detected_at_every_position() {
         let whole = parse_possibly_damaged_link(&hash);
         let first = hash.find('?').expect("it has a query") + 1;
         for cut in first..hash.len() {
-            let Reading { link: read, notices } = parse_possibly_damaged_link(&hash[..cut]);
+            let ParsedLink { link: read, notices } = parse_possibly_damaged_link(&hash[..cut]);
             let short = notices.len() == 1 && notices[0].len() < 100;
 
             // If there is no notice, the run must be unchanged. Only the position at which the run opens may be lost.
@@ -444,7 +444,7 @@ fn a_link_survives_escaping_and_trailing_punctuation() {
         ] {
             assert_eq!(
                 parse_possibly_damaged_link(&changed),
-                Reading { link: link.clone(), notices: Vec::new() },
+                ParsedLink { link: link.clone(), notices: Vec::new() },
                 "{changed}"
             );
         }
@@ -477,7 +477,7 @@ fn embed_options_do_not_change_the_run() {
     let link = recorded_link();
     for added in ["&lock=1&ui=min&panels=stage&id=one", "&until=4000", "&play=1"] {
         let reading = parse_possibly_damaged_link(&format!("{}{added}", link.hash()));
-        assert_eq!(reading, Reading { link: link.clone(), notices: Vec::new() }, "{added}");
+        assert_eq!(reading, ParsedLink { link: link.clone(), notices: Vec::new() }, "{added}");
     }
     let changed = parse_possibly_damaged_link(&format!("{}&nodes=5", link.hash())).link;
     assert_eq!((changed.setup.param("nodes"), changed.digest), (5, None), "that is another run");

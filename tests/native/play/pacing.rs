@@ -1,7 +1,7 @@
 //! The pace of a learner's try.
 
 use faultline::labs::{ALL, CHALLENGES};
-use faultline_course::lesson::submission::{Key, LessonRef, Replay, Work};
+use faultline_course::lesson::submission::{LessonKey, LessonRef, Replay, Work};
 use faultline_course::lesson::{Lesson, LessonPlayer, Prompt, SolutionStep, Task, read, text_of};
 use faultline_kit::Setup;
 use faultline_play::Session;
@@ -57,7 +57,7 @@ fn mark(lesson: &Lesson, work: Work) -> (u64, u64) {
     if let Prompt::Try(task) = &mut lesson.cards[0].prompt {
         task.seeds = task.seeds.min(1);
     }
-    let key = Key::new(LessonRef::new(None, ""), lesson);
+    let key = LessonKey::new(LessonRef::new(None, ""), lesson);
     let score = Replay::new(key.into(), work).finish().unwrap();
     (score.goals.got, score.seeds.got)
 }

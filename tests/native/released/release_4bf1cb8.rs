@@ -7,7 +7,7 @@ use std::fs;
 
 use faultline::labs::{ALL, find};
 use faultline_play::Script;
-use faultline_play::analysis::compare::Request;
+use faultline_play::analysis::compare::ComparisonRequest;
 use faultline_play::share::embed::messages::HostRequest;
 use faultline_play::share::link::{Link, pairs, place, unpack};
 
@@ -39,7 +39,7 @@ fn v0_1_links_replay_identically_without_warnings() {
             run_digest(&reading.link.script().expect("the link has actions"))
         } else {
             compared += 1;
-            let request = Request::read(what, &query, ALL).expect("the request is valid");
+            let request = ComparisonRequest::read(what, &query, ALL).expect("the request is valid");
             assert_eq!(request.notices, [""; 0], "{address}");
             // A link that names a scenario plays the current version of that scenario, so its digest may differ.
             if query.iter().any(|(name, _)| name == "scenario") {

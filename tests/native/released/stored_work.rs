@@ -15,10 +15,10 @@ use std::rc::Rc;
 use faultline::labs::ALL;
 use faultline_course::course::{Item, Record};
 use faultline_course::lesson::submission::{
-    self, CardWork, Change, LessonRef, Replay, find_in_plain, saved_work, write,
+    self, CardWork, Invalidation, LessonRef, Replay, find_in_plain, saved_work, write,
 };
 use faultline_course::lesson::{self, LessonPlayer, Move, Prompt, SavedState, Screen, ShiftRecord};
-use faultline_course::store::{Assignment, Key, Store, StoredTask, Transfer};
+use faultline_course::store::{Assignment, Store, StoreKey, StoredTask, Transfer};
 use faultline_sim::Span;
 
 const STORAGE: &str = include_str!("../../released/5b1c6d75/storage.json");
@@ -37,7 +37,9 @@ fn open(storage: SavedState) -> Store {
 
 /// Returns the number of questions and tasks that the current learner has done in the released [`LESSON`].
 fn done_card_count(store: &Store, assignment: Assignment) -> usize {
-    let Some(saved) = store.get(store.desk(), &Key::answers(LESSON, assignment)) else { return 0 };
+    let Some(saved) = store.get(store.desk(), &StoreKey::answers(LESSON, assignment)) else {
+        return 0;
+    };
     let submission = find_in_plain(&saved).pop().unwrap().unwrap();
     let current = LessonRef::new(Some(LESSON), lesson::text_of(LESSON).unwrap());
     assert!(submission.about.is_compatible_with(&current));
@@ -51,24 +53,24 @@ fn assert_is_at_desk_of_zoe(store: &Store) {
     assert_eq!(done_card_count(store, Assignment::Free), 4);
     assert_eq!(done_card_count(store, Assignment::Homework), 1);
 
-    let draft = Key::draft("system", DEFAULT_DESIGN);
+    let draft = StoreKey::draft("system", DEFAULT_DESIGN);
     let design = |change: &str| DEFAULT_DESIGN.replace("replicas=3", change);
     assert_eq!(store.versions(store.desk(), &draft), [design("replicas=4"), design("replicas=5")]);
 
     let edited = design("replicas=6");
     let last_run = design("replicas=2");
     for (key, value) in [
-        (Key::path(), "first-hour"),
-        (Key::latest(), LESSON),
-        (Key::done("story-bully"), "done"),
-        (Key::mastered(LESSON), "done"),
-        (Key::practice("bully", "adopts-lower"), "false"),
-        (Key::position(LESSON, Assignment::Free), "done"),
-        (Key::position(LESSON, Assignment::Homework), "1"),
-        (Key::program("retry-without-harm", Some("Zoë Müller"), 0), "attempts = 3\n"),
+        (StoreKey::path(), "first-hour"),
+        (StoreKey::latest(), LESSON),
+        (StoreKey::done("story-bully"), "done"),
+        (StoreKey::mastered(LESSON), "done"),
+        (StoreKey::practice("bully", "adopts-lower"), "false"),
+        (StoreKey::position(LESSON, Assignment::Free), "done"),
+        (StoreKey::position(LESSON, Assignment::Homework), "1"),
+        (StoreKey::program("retry-without-harm", Some("Zoë Müller"), 0), "attempts = 3\n"),
         (draft, edited.as_str()),
-        (Key::last_text("system", DEFAULT_DESIGN), last_run.as_str()),
-        (Key::last_setup("system"), "seed=1 variant=corrected"),
+        (StoreKey::last_text("system", DEFAULT_DESIGN), last_run.as_str()),
+        (StoreKey::last_setup("system"), "seed=1 variant=corrected"),
     ] {
         assert_eq!(store.get(store.desk(), &key).as_deref(), Some(value), "{key:?}");
     }
@@ -81,7 +83,7 @@ fn released_desks_keep_the_work_of_each_name() {
     assert_eq!(done_card_count(&store, Assignment::Free), 2);
     assert_eq!(done_card_count(&store, Assignment::Homework), 0);
 
-    let is_done = |item| store.get(store.desk(), &Key::done(item)).is_some();
+    let is_done = |item| store.get(store.desk(), &StoreKey::done(item)).is_some();
     assert_eq!(["story-request", "story-bully"].map(is_done), [true, false]);
 
     store.set_name("Zoë Müller");
@@ -113,11 +115,12 @@ fn released_progress_text_keeps_its_marks_and_finished_stories() {
 
 /// Opens a task as the page does, and finishes it with the first choices and the solutions. Returns why its stored
 /// work had changed, and the submission after a reload.
-fn finish(store: &mut Store, id: &str, assignment: Assignment) -> (Option<Change>, String) {
+fn finish(store: &mut Store, id: &str, assignment: Assignment) -> (Option<Invalidation>, String) {
     let text = lesson::text_of(id).unwrap();
     let lesson = lesson::read(text, ALL).unwrap();
-    let task = Rc::new(submission::Key::new(LessonRef::new(Some(id), text), lesson.clone()));
-    let (mut entry, restored) = store.read_work(store.desk(), Key::answers(id, assignment), &task);
+    let task = Rc::new(submission::LessonKey::new(LessonRef::new(Some(id), text), lesson.clone()));
+    let (mut entry, restored) =
+        store.read_work(store.desk(), StoreKey::answers(id, assignment), &task);
 
     let (mut player, mut session) =
         LessonPlayer::resume(lesson.clone(), BTreeMap::new(), restored.work, Screen::default())
@@ -148,7 +151,7 @@ fn finish(store: &mut Store, id: &str, assignment: Assignment) -> (Option<Change
         store.write(&mut entry, &saved_work(&name, &task.about, &lesson, &player.record().work))
     );
 
-    let (_, reloaded) = store.read_work(store.desk(), Key::answers(id, assignment), &task);
+    let (_, reloaded) = store.read_work(store.desk(), StoreKey::answers(id, assignment), &task);
     assert_eq!(reloaded.change, None);
     let score = Replay::new(task.clone(), reloaded.work.clone()).finish().unwrap();
     assert_eq!((score.goals.got, score.seeds.got), (score.goals.of, score.seeds.of), "{id}");
@@ -161,9 +164,10 @@ fn a_released_success_that_no_longer_replays_does_not_block_its_homework() {
     let mut store = open(SavedState(serde_json::from_str(storage).unwrap()));
     let (change, text) = finish(&mut store, "four-of-five", Assignment::Homework);
 
-    assert_eq!(change, Some(Change::Task));
+    assert_eq!(change, Some(Invalidation::Task));
     assert!(text.contains("[name: O'Brien, Jr.]") && text.contains("[task 1, reached]"), "{text}");
-    let kept = store.versions(store.desk(), &Key::answers("four-of-five", Assignment::Homework));
+    let kept =
+        store.versions(store.desk(), &StoreKey::answers("four-of-five", Assignment::Homework));
     assert!(kept[0].contains("set size 1"));
 }
 
@@ -181,7 +185,7 @@ fn released_desks_can_finish_and_submit_their_tasks() {
         ] {
             // The lesson has other questions now, so its stored answers do not carry over.
             let is_outdated = id == LESSON && done_card_count(&store, assignment) > 0;
-            let change = is_outdated.then_some(Change::Task);
+            let change = is_outdated.then_some(Invalidation::Task);
             assert_eq!(finish(&mut store, id, assignment).0, change, "{name}: {id}");
         }
     }
@@ -193,8 +197,8 @@ fn a_stored_answer_counts_only_for_the_question_that_it_answered() {
     let id = "leader-in-the-minority";
     let text = lesson::text_of(id).unwrap();
     let about = LessonRef::new(Some(id), text);
-    let task = Rc::new(submission::Key::new(about, lesson::read(text, ALL).unwrap()));
-    let key = Key::answers(id, Assignment::Free);
+    let task = Rc::new(submission::LessonKey::new(about, lesson::read(text, ALL).unwrap()));
+    let key = StoreKey::answers(id, Assignment::Free);
 
     for released in lesson::earlier_texts(id) {
         let lesson = lesson::read(released, ALL).unwrap();
@@ -214,7 +218,7 @@ fn a_stored_answer_counts_only_for_the_question_that_it_answered() {
 
         // Of the four questions, only the one in "Two sides" is still asked.
         assert_eq!(Vec::from_iter(restored.work), [(1, CardWork::Answered(2))]);
-        assert_eq!(restored.change, Some(Change::Task));
+        assert_eq!(restored.change, Some(Invalidation::Task));
     }
 }
 
@@ -229,9 +233,9 @@ fn open_task(store: &mut Store, id: &str, assignment: Assignment) -> StoredTask 
     let text = lesson::text_of(id).unwrap_or(id);
     let about = LessonRef::new(lesson::listed(id).map(|it| it.id), text);
     let id = if id == ROUND { format!("{}-{}", about.id, about.sum) } else { id.into() };
-    let task = Rc::new(submission::Key::new(about, lesson::read(text, ALL).unwrap()));
+    let task = Rc::new(submission::LessonKey::new(about, lesson::read(text, ALL).unwrap()));
 
-    let stored = store.read_task(store.desk(), Key::answers(&id, assignment), &task);
+    let stored = store.read_task(store.desk(), StoreKey::answers(&id, assignment), &task);
     assert_eq!(stored.change, None, "{id}");
     stored
 }
@@ -283,10 +287,13 @@ fn each_kind_of_released_task_opens_whole_from_the_storage_and_from_an_import() 
         assert_eq!((orders[0].at, until), (20, 24));
 
         let get = |key| store.get(store.desk(), &key).unwrap();
-        let program = get(Key::program(PROGRAM, None, 0));
+        let program = get(StoreKey::program(PROGRAM, None, 0));
         assert!(program.starts_with("# Zoë ran this\nclass"));
-        assert_eq!(get(Key::draft("workbench", &program)), format!("# not run yet\n{program}"));
-        assert!(get(Key::program("calm-the-storm", None, 0)).contains("queue=100"));
+        assert_eq!(
+            get(StoreKey::draft("workbench", &program)),
+            format!("# not run yet\n{program}")
+        );
+        assert!(get(StoreKey::program("calm-the-storm", None, 0)).contains("queue=100"));
     }
 }
 
@@ -310,14 +317,14 @@ fn the_state_of_a_released_package_opens_whole() {
         describe(&open_task(&mut store, PROGRAM, Assignment::Free)),
         ["0: 0 moves, program"]
     );
-    let program = store.get(store.desk(), &Key::program(PROGRAM, None, 0)).unwrap();
+    let program = store.get(store.desk(), &StoreKey::program(PROGRAM, None, 0)).unwrap();
     assert!(program.starts_with("# from the package\n"));
 }
 
 #[test]
 fn a_released_finished_lesson_opens_at_its_summary() {
     let mut store = open(SavedState::default());
-    store.note(store.desk(), &Key::position(RAFT_LESSON, Assignment::Free), "done");
+    store.note(store.desk(), &StoreKey::position(RAFT_LESSON, Assignment::Free), "done");
 
     let screen = open_task(&mut store, RAFT_LESSON, Assignment::Free).screen;
     assert_eq!((screen.card, screen.shows_ending), (6, true));
@@ -345,9 +352,12 @@ fn work_from_before_a_corrected_goal_opens_whole() {
         }
 
         let get = |key| store.get(store.desk(), &key).unwrap();
-        let program = get(Key::program(PROGRAM, None, 0));
-        assert_eq!(get(Key::draft("workbench", &program)), format!("# not run yet\n{program}"));
-        let homework = get(Key::answers("quick-back", Assignment::Seeded));
+        let program = get(StoreKey::program(PROGRAM, None, 0));
+        assert_eq!(
+            get(StoreKey::draft("workbench", &program)),
+            format!("# not run yet\n{program}")
+        );
+        let homework = get(StoreKey::answers("quick-back", Assignment::Seeded));
         assert!(homework.contains("[seed: 679432]") && homework.contains("[task 1, reached]"));
     }
 }

@@ -3,11 +3,11 @@
 //! the job's safeguard enabled, the same fault is masked.
 
 use faultline::labs;
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 use faultline_sim::faults::{FaultRecord, FaultStage};
 
 /// Plays a lab's scenario with changed parameters.
-fn play_scenario(lab: &str, id: &str, changes: &[(&str, u64)]) -> Outcome {
+fn play_scenario(lab: &str, id: &str, changes: &[(&str, u64)]) -> ScriptOutcome {
     let text = labs::find(lab).unwrap().scenario(id).unwrap().script;
     let mut script: Script = text.parse().unwrap_or_else(|error| panic!("{id}: {error}"));
     for (name, value) in changes {
@@ -17,7 +17,7 @@ fn play_scenario(lab: &str, id: &str, changes: &[(&str, u64)]) -> Outcome {
 }
 
 /// Returns the first fault whose description starts with `prefix`.
-fn find_fault(outcome: &Outcome, prefix: &str) -> FaultRecord {
+fn find_fault(outcome: &ScriptOutcome, prefix: &str) -> FaultRecord {
     let faults = outcome.run.faults();
     let found = faults.iter().find(|fault| fault.what.starts_with(prefix));
     found.unwrap_or_else(|| panic!("no {prefix}: {faults:#?}")).clone()
@@ -27,7 +27,7 @@ fn stage_note(fault: &FaultRecord, stage: FaultStage) -> Option<String> {
     fault.history.iter().rev().find(|it| it.stage == stage).map(|it| it.note.to_string())
 }
 
-fn metric_value(outcome: &Outcome, name: &str) -> u64 {
+fn metric_value(outcome: &ScriptOutcome, name: &str) -> u64 {
     outcome.scene().metrics.iter().find(|metric| metric.name == name).unwrap().value
 }
 

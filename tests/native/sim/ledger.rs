@@ -3,12 +3,12 @@
 
 use faultline::labs::ALL;
 use faultline_kit::{Run, Setup};
-use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage, SETUP};
 use faultline_sim::{Condition, Look, NodeId, Scene, Step, Time};
 
 /// Plays a script, and asserts that all of its lines ran and its expectations were met.
-fn run_to_completion(text: &str) -> Outcome {
+fn run_to_completion(text: &str) -> ScriptOutcome {
     let script: Script = text.parse().expect("the script is valid");
     let outcome = run_script(&script, Limits::default()).expect("the script is valid");
     assert!(outcome.problems.is_empty(), "{text}{:?}", outcome.problems);

@@ -1,12 +1,12 @@
 //! Regression tests of verdicts and narration.
 
 use faultline_play::explain::narrate::Narrator;
-use faultline_play::{Limits, Outcome, Script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, watch_script};
 
 use crate::diagrams::picture_says;
 
 /// Plays a script, and returns its outcome and the narration of its notable steps.
-fn play_and_narrate(text: &str) -> (Outcome, Vec<String>) {
+fn play_and_narrate(text: &str) -> (ScriptOutcome, Vec<String>) {
     let script: Script = text.replace("; ", "\n").parse().unwrap();
     let narrator = Narrator::new(script.setup.lab());
     let mut sentences = Vec::new();

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline::labs::ALL;
 use faultline_course::course;
 use faultline_course::lesson::submission::{
-    CardWork, Key, LessonRef, Replay, Score, TaskWork, Work, write,
+    CardWork, LessonKey, LessonRef, Replay, Score, TaskWork, Work, write,
 };
 use faultline_course::lesson::{
     CardView, Lesson, LessonPlayer, Move, Offers, Prompt, read, text_of,
@@ -43,7 +43,7 @@ fn play(
             Some(_) => play_shift(&lesson, text, &mut shown),
             None => play_cards(&lesson, &mut record, &mut shown),
         };
-        let key = Rc::new(Key::new(LessonRef::new(id, text), lesson));
+        let key = Rc::new(LessonKey::new(LessonRef::new(id, text), lesson));
 
         record.score = Replay::new(key.clone(), work.clone()).finish().unwrap();
         record.submission = write("李华", &key, &work, &record.score);

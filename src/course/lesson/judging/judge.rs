@@ -19,7 +19,7 @@ use super::reason::{missed_goal_reason, timed_event};
 use super::trial::SeedTest;
 use crate::lesson::programs::checks::AssignmentChecks;
 use crate::lesson::validation::fairness::shuffled_order;
-use crate::lesson::{Card, Criterion, MissedGoal, Offers, Question, SolutionStep, Task};
+use crate::lesson::{Card, Criterion, LessonQuestion, MissedGoal, Offers, SolutionStep, Task};
 
 /// Time after the last action at which an attempt counts as failed, unless the task has its own limit.
 const GOAL_TIMEOUT: Span = Span::from_secs(30);
@@ -51,7 +51,7 @@ pub struct AnswerOption {
 }
 
 /// Plays a card's run up to the answer and evaluates the choices. Fails if a trigger never fires.
-pub(crate) fn answer_key(card: &Card, question: &Question) -> Result<AnswerKey, String> {
+pub(crate) fn answer_key(card: &Card, question: &LessonQuestion) -> Result<AnswerKey, String> {
     let asked = script_end(&card.script)?;
     // A run that is not recorded reaches its step limit several times sooner.
     script_end(&question.until)?;
@@ -216,7 +216,7 @@ fn finished_run(player: ScriptPlayer, script: &Script) -> Result<Box<dyn Run>, S
     }
 }
 
-impl Question {
+impl LessonQuestion {
     /// Returns whether the author has cancelled the question, by marking all of its choices `right`.
     pub(crate) fn is_cancelled(&self) -> bool {
         let Offers::Choices(choices) = &self.offers else { return false };

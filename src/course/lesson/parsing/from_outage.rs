@@ -2,7 +2,7 @@
 
 use faultline_play::script::{Action, Script, Trigger};
 
-use crate::lesson::{Card, Choice, Criterion, Goal, Lesson, Offers, Prompt, Question, Task};
+use crate::lesson::{Card, Choice, Criterion, Goal, Lesson, LessonQuestion, Offers, Prompt, Task};
 use crate::outage::{OutageFile, Par, line_at};
 
 /// The goals of an outage, in the order of [`Par::goals_reached`]. Without a par, it has only the first.
@@ -56,7 +56,8 @@ impl Lesson {
         });
 
         let offers = Offers::Choices(choices.collect());
-        let question = Question { line, text, offers, until: script.clone(), answer: file.answer };
+        let question =
+            LessonQuestion { line, text, offers, until: script.clone(), answer: file.answer };
         let card = |prompt| Card { prompt, ..Card::new(0, line, script.clone()) };
         Lesson {
             steps: vec![file.title.clone()],

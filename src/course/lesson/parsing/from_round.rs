@@ -7,14 +7,14 @@ use std::hash::Hasher;
 use faultline_play::script::{Action, Script};
 use faultline_sim::Digest;
 
-use crate::lesson::{Card, Choice, Criterion, Lesson, Offers, Prompt, Question};
+use crate::lesson::{Card, Choice, Criterion, Lesson, LessonQuestion, Offers, Prompt};
 use crate::outage::line_at;
 use crate::practice::{self, Round};
 
 impl Lesson {
     /// Returns a lesson that asks a practice round's questions.
     pub fn from_round(round: &Round) -> Lesson {
-        let step = |question: &practice::Question| {
+        let step = |question: &practice::PracticeQuestion| {
             round.mistakes.iter().take_while(|it| **it != question.mistake).count()
         };
         Lesson {
@@ -38,7 +38,9 @@ impl Lesson {
         let mut digest = Digest::default();
         for card in &self.cards {
             card.texts.iter().for_each(|it| digest.write(it.as_bytes()));
-            if let Prompt::Ask(Question { offers: Offers::Choices(choices), .. }) = &card.prompt {
+            if let Prompt::Ask(LessonQuestion { offers: Offers::Choices(choices), .. }) =
+                &card.prompt
+            {
                 choices.iter().for_each(|it| {
                     digest.write_u8((it.criterion == Criterion::Given(true)).into())
                 });
@@ -49,8 +51,8 @@ impl Lesson {
     }
 }
 
-fn card(question: &practice::Question, step: usize) -> Card {
-    let practice::Question { facts, decision, mistake, .. } = question;
+fn card(question: &practice::PracticeQuestion, step: usize) -> Card {
+    let practice::PracticeQuestion { facts, decision, mistake, .. } = question;
     let script = Script { lines: vec![line_at(0, Action::Stop)], ..question.script.clone() };
     let list = |fields: &[(&str, String)]| {
         fields.iter().map(|(label, value)| format!(" {label}: {value}.")).collect::<String>()
@@ -74,7 +76,7 @@ fn card(question: &practice::Question, step: usize) -> Card {
         feedback: None,
     });
 
-    let ask = Question {
+    let ask = LessonQuestion {
         line: 0,
         text: format!("{} What do you do?", decision.policy),
         offers: Offers::Choices(choices.collect()),

@@ -5,7 +5,7 @@ use faultline_play::script::{clean, lab_of, values};
 
 use crate::bullet::strip_bullet;
 use crate::lesson::Release;
-use crate::practice::{self, Request};
+use crate::practice::{self, PracticeLine};
 
 /// The metadata of a lesson or challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct Outline {
 /// Parses only a lesson's metadata. Errors are ignored here; [`read`](super::read::read) reports them.
 pub fn outline(text: &str) -> Outline {
     let mut outline = Outline::default();
-    if let Ok(Request { lab, number, .. }) = Request::read(text) {
+    if let Ok(PracticeLine { lab, number, .. }) = PracticeLine::read(text) {
         return Outline {
             title: practice::TITLE.into(),
             minutes: practice::MINUTES,

@@ -15,7 +15,7 @@ use crate::lesson::judging::trial::SeedTest;
 use crate::lesson::parsing::node_names::displayed;
 use crate::lesson::submission::CardWork;
 use crate::lesson::{
-    Button, CardView, GoalView, Outcome, Prompt, QuestionView, SolutionStep, Task, TaskView,
+    Button, CardView, GoalView, Prompt, QuestionResult, QuestionView, SolutionStep, Task, TaskView,
 };
 
 impl LessonPlayer {
@@ -290,11 +290,11 @@ fn settable_params(task: &Task, session: &Session) -> Vec<(&'static str, u64)> {
     named.map(|param| (param.name, session.param(param.name))).collect()
 }
 
-fn question_outcome(key: &AnswerKey, chosen: usize) -> Outcome {
+fn question_outcome(key: &AnswerKey, chosen: usize) -> QuestionResult {
     let is_right = key.correct_indexes.contains(&chosen);
     let picked = &key.options[chosen];
     let right_option = key.correct_indexes.first().map_or(picked, |right| &key.options[*right]);
-    Outcome {
+    QuestionResult {
         is_right,
         said: picked.text.clone(),
         so: right_option.text.clone(),

@@ -43,15 +43,15 @@ use serde::{Deserialize, Serialize};
 
 use super::{Lesson, Prompt, outline};
 use crate::outage::incident::wording::{QUESTION, RELEASED_QUESTION};
-use crate::practice::{Request, Round};
+use crate::practice::{PracticeLine, Round};
 
 pub use names::is_seed_of_spelling;
 pub(crate) use names::name_seed_error_with;
 pub use names::{SEEDS_TRIED, for_name, name_seed_error};
 pub use program::submit_program;
-pub use replay::{Answer, Fraction, Key, Replay, Score};
+pub use replay::{FirstAnswer, Fraction, LessonKey, Replay, Score};
 pub(crate) use stored::restore;
-pub use stored::{Change, Restored};
+pub use stored::{Invalidation, Restored};
 pub use text::{
     InvalidSubmission, Submission, find_in_plain, normalize_name, saved_work, with_time, write,
 };
@@ -78,7 +78,7 @@ impl LessonRef {
     pub fn new(id: Option<&str>, text: &str) -> LessonRef {
         let outline = outline(text);
         let id = id.map_or_else(
-            || Request::read(text).map_or_else(|_| slug(&outline.title), |it| it.id()),
+            || PracticeLine::read(text).map_or_else(|_| slug(&outline.title), |it| it.id()),
             str::to_string,
         );
         let sum = outline.homework.unwrap_or_else(|| lesson_checksum(text));

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_sim::Span;
 
-use super::{CardWork, Fraction, Key, Replay, TaskWork, Work, normalize_name, write};
+use super::{CardWork, Fraction, LessonKey, Replay, TaskWork, Work, normalize_name, write};
 use crate::lesson::Prompt;
 use crate::lesson::judging::judge::{latest_goal_deadline, open_session};
 
@@ -13,7 +13,11 @@ const DEFAULT_RUN_TIME: Span = Span::from_secs(10);
 
 /// Returns the submission that solves the first assignment of `key`'s lesson with `program`, and the points that it
 /// earns. Fails if the name is empty, the lesson has no assignment, or the program is too long.
-pub fn submit_program(name: &str, key: Key, program: &str) -> Result<(String, Fraction), String> {
+pub fn submit_program(
+    name: &str,
+    key: LessonKey,
+    program: &str,
+) -> Result<(String, Fraction), String> {
     if normalize_name(name).is_empty() {
         return Err("a submission needs the name of its author".into());
     }

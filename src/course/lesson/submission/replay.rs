@@ -27,7 +27,7 @@ use crate::outage::{OnCallShift, Outage, ShiftEnd};
 const STEPS_PER_SLICE: u64 = 5_000;
 
 /// A lesson and its answer key. Each answer is computed when it is first needed.
-pub struct Key {
+pub struct LessonKey {
     /// Identifies the lesson's text and seed.
     pub about: LessonRef,
     /// The parsed lesson.
@@ -35,14 +35,14 @@ pub struct Key {
     answers: Vec<OnceCell<Result<AnswerKey, String>>>,
 }
 
-impl Key {
+impl LessonKey {
     /// Creates a key without computing any answers yet.
-    pub fn new(mut about: LessonRef, lesson: Lesson) -> Key {
+    pub fn new(mut about: LessonRef, lesson: Lesson) -> LessonKey {
         if lesson.is_round() {
             about.sum = lesson.round_checksum();
         }
         let answers = lesson.cards.iter().map(|_| OnceCell::new()).collect();
-        Key { about, lesson, answers }
+        LessonKey { about, lesson, answers }
     }
 
     fn answer_key_of(&self, card_index: usize) -> Option<&Result<AnswerKey, String>> {
@@ -81,7 +81,7 @@ pub struct Fraction {
 
 /// A learner's first answer to a question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Answer {
+pub struct FirstAnswer {
     /// The text of the question.
     pub question: String,
     /// The text of the learner's choice.
@@ -112,7 +112,7 @@ impl Score {
 
 /// A replay in progress. Drive it with [`Replay::advance`].
 pub struct Replay {
-    key: Rc<Key>,
+    key: Rc<LessonKey>,
     work: Work,
     /// Index of the next card.
     card_index: usize,
@@ -139,12 +139,12 @@ pub struct Replay {
 
 impl Replay {
     /// Prepares to replay `work` against the lesson in `key`.
-    pub fn new(key: Rc<Key>, work: Work) -> Replay {
+    pub fn new(key: Rc<LessonKey>, work: Work) -> Replay {
         Replay::of_version(&key.about.sum, &work, key.clone(), work.clone())
     }
 
     /// Like [`Replay::new`], for work that was `submitted` in the lesson's version with this checksum.
-    pub fn of_version(sum: &str, submitted: &Work, key: Rc<Key>, work: Work) -> Replay {
+    pub fn of_version(sum: &str, submitted: &Work, key: Rc<LessonKey>, work: Work) -> Replay {
         let mut score = Score::default();
         let mut task_points = Fraction::default();
         for card in &key.lesson.cards {
@@ -227,7 +227,7 @@ impl Replay {
     }
 
     /// Returns the learner's answers, in card order.
-    pub fn answers(&self) -> Vec<Answer> {
+    pub fn answers(&self) -> Vec<FirstAnswer> {
         let answer = |(&card_index, done): (&usize, &CardWork)| {
             let (CardWork::Answered(choice), Prompt::Ask(question)) =
                 (done, &self.key.lesson.cards.get(card_index)?.prompt)
@@ -242,7 +242,7 @@ impl Replay {
             } else {
                 &question.text
             };
-            Some(Answer { question: question.clone(), choice: choice.into(), is_right })
+            Some(FirstAnswer { question: question.clone(), choice: choice.into(), is_right })
         };
 
         self.work.iter().filter_map(answer).collect()

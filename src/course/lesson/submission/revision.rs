@@ -4,7 +4,7 @@ use faultline_play::script::{Action, Script, Trigger};
 use serde::{Deserialize, Serialize};
 
 use super::text::without_brackets;
-use super::{CardWork, Key, Submission, Work};
+use super::{CardWork, LessonKey, Submission, Work};
 use crate::lesson::{Card, Lesson, Offers, Prompt};
 
 /// The most characters of a choice that are compared.
@@ -67,12 +67,12 @@ pub(super) fn answered_choices(work: &Work) -> impl Iterator<Item = (usize, usiz
     })
 }
 
-fn offered_choices(key: &Key, card: usize) -> Vec<ChoiceText> {
+fn offered_choices(key: &LessonKey, card: usize) -> Vec<ChoiceText> {
     (0..).map_while(|at| Some(ChoiceText::new(key.choice(card, at)?.0))).collect()
 }
 
 /// Returns the words of each answer in the text that the student had.
-pub fn choice_texts(work: &Work, key: &Key) -> Option<Vec<ChoiceText>> {
+pub fn choice_texts(work: &Work, key: &LessonKey) -> Option<Vec<ChoiceText>> {
     let text = |(card, choice)| Some(ChoiceText::new(key.choice(card, choice)?.0));
     answered_choices(work).map(text).collect()
 }
@@ -83,8 +83,8 @@ pub fn with_revised_choices(
     submission: &Submission,
     work: &Work,
     texts: &[ChoiceText],
-    key: &Key,
-    own_key: Option<&Key>,
+    key: &LessonKey,
+    own_key: Option<&LessonKey>,
 ) -> Option<Work> {
     let questions =
         key.lesson.cards.iter().filter(|it| matches!(it.prompt, Prompt::Ask(_))).count();
@@ -92,7 +92,7 @@ pub fn with_revised_choices(
     let mut texts = texts.iter();
     for (card, choice) in answered_choices(work) {
         // A choice with wholly new words is safe to keep if it is as right or as wrong as before.
-        let is_right = |key: &Key| Some(key.choice(card, choice)?.1);
+        let is_right = |key: &LessonKey| Some(key.choice(card, choice)?.1);
         let reworded = || (own_key.and_then(is_right)? == is_right(key)?).then_some(choice);
 
         let choice = texts.next()?.find(&offered_choices(key, card), choice).or_else(reworded)?;
@@ -107,7 +107,7 @@ pub fn with_revised_choices(
 pub fn contradicted_answer(
     submission: &Submission,
     work: &Work,
-    key: Option<&Key>,
+    key: Option<&LessonKey>,
 ) -> Option<String> {
     let texts = &submission.choice_texts;
     let has_other_words = |((card, choice), text): ((usize, usize), &ChoiceText)| {

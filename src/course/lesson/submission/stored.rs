@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::replay::accepts;
 use super::text::{NO_NAME, VERSION, WorkEntry, format_header};
 use super::work::{Standing, is_settled};
-use super::{CardWork, Key, Replay, Submission, Work, find_in_plain};
-use crate::lesson::{self, Criterion, Lesson, Offers, Prompt, Question};
+use super::{CardWork, LessonKey, Replay, Submission, Work, find_in_plain};
+use crate::lesson::{self, Criterion, Lesson, LessonQuestion, Offers, Prompt};
 
 /// The entries about one question or task. There is at least one.
 #[derive(Clone, Copy)]
@@ -116,7 +116,7 @@ impl Submission {
 
 /// Why stored work no longer counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum Invalidation {
     /// A release has changed the task.
     Task,
     /// The work has the seed of another name.
@@ -129,13 +129,13 @@ pub struct Restored {
     /// Work that replays.
     pub work: Work,
     /// Why the learner has to repeat something, until they have.
-    pub change: Option<Change>,
+    pub change: Option<Invalidation>,
     /// Whether the latest copy has work that no longer counts. That copy must be kept before it is replaced.
     pub is_latest_stale: bool,
 }
 
 /// Returns the work of the `latest` copy that still counts. The `kept` copies fill its gaps.
-pub fn restore(key: &Rc<Key>, latest: Option<&str>, kept: &[String]) -> Restored {
+pub fn restore(key: &Rc<LessonKey>, latest: Option<&str>, kept: &[String]) -> Restored {
     let mut restored = Restored::default();
     let mut stale_cards = Vec::new();
     let mut stale_copy = None;
@@ -160,7 +160,7 @@ pub fn restore(key: &Rc<Key>, latest: Option<&str>, kept: &[String]) -> Restored
         None => restored.is_latest_stale,
     });
     if has_stale_card {
-        restored.change = Some(Change::Task);
+        restored.change = Some(Invalidation::Task);
     } else if restored.work.is_empty() {
         restored.change = stale_copy;
     }
@@ -169,10 +169,18 @@ pub fn restore(key: &Rc<Key>, latest: Option<&str>, kept: &[String]) -> Restored
 
 /// Adds a copy's work on the cards that are not settled. Returns the indexes of the cards whose work is stale, with
 /// `None` for a card that the lesson no longer has. Fails if nothing in the copy counts.
-fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usize>>, Change> {
-    let copy = Submission::from_saved(text).ok_or(Change::Task)?;
+fn add_copy(
+    key: &Rc<LessonKey>,
+    text: &str,
+    work: &mut Work,
+) -> Result<Vec<Option<usize>>, Invalidation> {
+    let copy = Submission::from_saved(text).ok_or(Invalidation::Task)?;
     if !copy.is_empty() && !copy.about.is_compatible_with(&key.about) {
-        return Err(if copy.about.seed == key.about.seed { Change::Task } else { Change::Name });
+        return Err(if copy.about.seed == key.about.seed {
+            Invalidation::Task
+        } else {
+            Invalidation::Name
+        });
     }
 
     let is_revised = copy.version != VERSION || copy.about.sum != key.about.sum;
@@ -207,7 +215,7 @@ fn add_copy(key: &Rc<Key>, text: &str, work: &mut Work) -> Result<Vec<Option<usi
 
     // A named cause would make the next shift count as one that knew the solution.
     if key.lesson.outage.is_some() && !stale_cards.is_empty() {
-        return Err(Change::Task);
+        return Err(Invalidation::Task);
     }
 
     for (index, done) in valid {
@@ -224,7 +232,7 @@ fn was_reached(done: &CardWork) -> bool {
 }
 
 /// Returns the indexes of the cards that ask something else than the question with the same number in the copy's text.
-fn replaced_questions(key: &Key, copy: &Submission) -> Vec<usize> {
+fn replaced_questions(key: &LessonKey, copy: &Submission) -> Vec<usize> {
     let text = copy.about.earlier_text().filter(|_| copy.about.sum != key.about.sum);
     let Some(text) = text else { return Vec::new() };
 
@@ -238,7 +246,7 @@ fn replaced_questions(key: &Key, copy: &Submission) -> Vec<usize> {
 }
 
 /// Returns a lesson's questions with the indexes of their cards.
-fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, &Question)> {
+fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, &LessonQuestion)> {
     lesson.cards.iter().enumerate().filter_map(|(index, card)| match &card.prompt {
         Prompt::Ask(question) => Some((index, question)),
         Prompt::Read | Prompt::Try(_) => None,
@@ -247,7 +255,7 @@ fn questions(lesson: &Lesson) -> impl Iterator<Item = (usize, &Question)> {
 
 /// A question may be reworded and gain choices at its end, but each existing choice must keep its criterion. Mere
 /// `right` and `wrong` identify nothing, so then one choice must also keep its words.
-fn is_same_question(then: &Question, now: &Question) -> bool {
+fn is_same_question(then: &LessonQuestion, now: &LessonQuestion) -> bool {
     match (&then.offers, &now.offers) {
         (Offers::Choices(then), Offers::Choices(now)) => {
             let mut pairs = then.iter().zip(now);
@@ -265,7 +273,7 @@ fn is_same_question(then: &Question, now: &Question) -> bool {
 /// Judging takes long, so only work from another release or text is judged. Programs never are, because the page checks
 /// them when it opens, and another one that passes replaces them.
 pub(super) fn check(
-    key: &Rc<Key>,
+    key: &Rc<LessonKey>,
     index: usize,
     mut done: CardWork,
     is_revised: bool,

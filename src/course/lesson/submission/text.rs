@@ -11,7 +11,7 @@ use faultline_sim::Time;
 use serde::{Deserialize, Serialize};
 
 use super::LessonRef;
-use super::replay::{Fraction, Key, Score};
+use super::replay::{Fraction, LessonKey, Score};
 use super::revision::ChoiceText;
 use super::work::{CardWork, TaskWork, TimedAction, Work, without_points};
 use crate::lesson::{Lesson, Prompt, Release};
@@ -139,8 +139,8 @@ pub(super) fn without_brackets(text: &str) -> String {
 }
 
 /// Returns the text to submit. `score` must be the result of replaying `work`.
-pub fn write(name: &str, key: &Key, work: &Work, score: &Score) -> String {
-    let Key { about, lesson, .. } = key;
+pub fn write(name: &str, key: &LessonKey, work: &Work, score: &Score) -> String {
+    let LessonKey { about, lesson, .. } = key;
     let feedback = |card_index: usize, choice: usize| {
         let (words, right) = key.choice(card_index, choice).unwrap_or_default();
         format!(" {}: {}", if right { "Right" } else { "Wrong" }, without_brackets(words))

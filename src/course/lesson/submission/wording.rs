@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::stored::check;
 use super::text::WorkEntry;
-use super::{CardWork, Key, Submission, Work};
+use super::{CardWork, LessonKey, Submission, Work};
 use crate::lesson::{Card, Lesson, Offers, Prompt};
 
 /// Checksums of the words of a lesson's questions and tasks, each in their order.
@@ -60,7 +60,7 @@ impl Wording {
 
     /// Moves work that was saved with this wording to the text of `key`. An answer follows the words of its question
     /// and of its choice. An attempt follows its task's words, or else its number, and is replayed.
-    pub fn move_work(&self, saved: &Submission, key: &Rc<Key>) -> MovedWork {
+    pub fn move_work(&self, saved: &Submission, key: &Rc<LessonKey>) -> MovedWork {
         let now = Wording::of(&key.lesson);
         let mut moved = MovedWork::default();
         for entries in saved.cards() {

@@ -9,7 +9,7 @@ use crate::lesson::parsing::read::read_with_all_errors;
 use crate::lesson::programs::checks::AssignmentChecks;
 use crate::lesson::submission::{LessonRef, name_seed_error};
 use crate::lesson::{
-    Assignment, Card, Criterion, Lesson, Offers, Prompt, Question, Spotlight, Task, Version,
+    Assignment, Card, Criterion, Lesson, LessonQuestion, Offers, Prompt, Spotlight, Task, Version,
 };
 use crate::library::{listed, text_of};
 use crate::outage;
@@ -144,7 +144,7 @@ fn error_at_line(line: usize, message: impl Into<String>) -> ScriptError {
     ScriptError::new(line, 1, message)
 }
 
-fn check_question(card: &Card, question: &Question) -> Vec<ScriptError> {
+fn check_question(card: &Card, question: &LessonQuestion) -> Vec<ScriptError> {
     let key = match answer_key(card, question) {
         Ok(key) => key,
         Err(why) => return vec![error_at_line(question.line, why)],
@@ -263,7 +263,7 @@ fn solution_failure_message(task: &Task) -> String {
 pub fn condition_errors(card: &Card) -> Vec<ScriptError> {
     let (script, criteria) = match &card.prompt {
         Prompt::Read => (&card.script, Vec::new()),
-        Prompt::Ask(Question { until, offers: Offers::Choices(choices), .. }) => {
+        Prompt::Ask(LessonQuestion { until, offers: Offers::Choices(choices), .. }) => {
             (until, choices.iter().map(|it| (it.line, &it.criterion)).collect())
         }
         Prompt::Ask(question) => (&question.until, Vec::new()),

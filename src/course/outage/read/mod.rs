@@ -9,8 +9,8 @@ use faultline_sim::{Ppm, Scene, Time};
 
 use super::plan::{is_same_label, parse_whole_seconds};
 use super::{
-    ActionNote, Briefing, Chart, Counterfactual, IncidentReport, LogRule, OperatorAction, Outage,
-    OutageMetric, Par, Plan,
+    ActionNote, Briefing, Counterfactual, IncidentReport, LogRule, OperatorAction, Outage,
+    OutageChart, OutageMetric, Par, Plan,
 };
 use crate::hint::Hint;
 use script::{KeywordLine, split_outage_lines};
@@ -230,7 +230,7 @@ impl OutageFile {
             "chart" => {
                 let (title, metric) = split_at_colon(entry, "chart Failed requests: failed")?;
                 let figure = OutageMetric::read(metric, &outage.setup, &self.scene)?;
-                let chart = Chart { line, title: title.into(), figure, mark: None };
+                let chart = OutageChart { line, title: title.into(), figure, mark: None };
                 push_within_limit(&mut outage.charts, chart, CHARTS_MAX, "charts")
             }
             "mark" => {

@@ -15,7 +15,7 @@ use faultline_kit::breaker::{Breaker, State};
 use faultline_kit::path::{PathNode, carries_answers};
 use faultline_picture::boxes::{self, Place};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
-use faultline_picture::{Look, Rect, Request, Sheet, Subject, Tone, xywh};
+use faultline_picture::{Look, Rect, Sheet, StagedRequest, Subject, Tone, xywh};
 use faultline_sim::{RequestLog, Span, Time, World, tr};
 
 use crate::LAB;
@@ -202,7 +202,7 @@ impl Subject for Facts {
         rows.into_iter().chain(self.services.iter().map(Server::row)).collect()
     }
 
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         // The gateway's queue is only counted.
         let mut gateway = self.gateway_pool.clone();
         gateway.queued.clear();

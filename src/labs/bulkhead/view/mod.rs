@@ -9,7 +9,7 @@ pub use actions::suggested_actions;
 
 use faultline_kit::path::{PathNode, carries_answers, carries_calls};
 use faultline_picture::requests::{CLIENT, Call, Passage, Pool, Server, Traffic, Users};
-use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
+use faultline_picture::{Look, Rect, Sheet, StagedRequest, Subject, xywh};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{NodeId, RequestLog, Time, World, tr};
 
@@ -225,7 +225,7 @@ impl Subject for Facts {
         rows
     }
 
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         self.pools.iter().flat_map(Pool::requests).collect()
     }
 }

@@ -5,7 +5,9 @@
 //! independently of each other.
 
 use faultline_kit::fire;
-use faultline_kit::jobs::{Answer, Decision, JobMsg, JobView, Record, Request, reasons};
+use faultline_kit::jobs::{
+    JobAnswer, JobMsg, JobRequest, JobView, LeaderDecision, Record, reasons,
+};
 use faultline_sim::{Cx, NodeId};
 
 use super::member::{Member, Role};
@@ -27,27 +29,27 @@ impl Member {
         }
     }
 
-    fn on_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
+    fn on_request(&mut self, from: NodeId, request: JobRequest, cx: &mut Cx<'_, Node>) {
         let me = self.me;
         let now = cx.now();
         let leads = matches!(self.role, Role::Leader { may_lead: true, .. });
-        if !leads && request != Request::Read {
+        if !leads && request != JobRequest::Read {
             let leader = self.known_leader().filter(|leader| *leader != me);
             match leader {
                 Some(leader) => fire!(cx, Refuse, leader),
                 None => fire!(cx, Refuse::NoLeader),
             }
-            return self.send_answer(from, Answer::NotLeader(leader), cx);
+            return self.send_answer(from, JobAnswer::NotLeader(leader), cx);
         }
 
         let jobs = Node::jobs(cx.config());
         let token = self.epoch.0 * TOKENS_PER_EPOCH;
         match self.job_state.decide((me, from), request, (now, token), jobs) {
-            Decision::Answer(answer) => {
+            LeaderDecision::Answer(answer) => {
                 fire!(cx, AnswerAtOnce, from, answer);
                 self.send_answer(from, answer, cx);
             }
-            Decision::Record { record, again } => self.record_decision(record, again, cx),
+            LeaderDecision::Record { record, again } => self.record_decision(record, again, cx),
         }
     }
 
@@ -71,7 +73,7 @@ impl Member {
         }
     }
 
-    fn send_answer(&mut self, to: NodeId, answer: Answer, cx: &mut Cx<'_, Node>) {
+    fn send_answer(&mut self, to: NodeId, answer: JobAnswer, cx: &mut Cx<'_, Node>) {
         self.send(to, Kind::Job(JobMsg::Answer(answer)), cx);
     }
 

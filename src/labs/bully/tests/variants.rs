@@ -2,14 +2,14 @@
 //! not fire that rule.
 
 use faultline_kit::{Lab, Variant, VariantKind, Witness};
-use faultline_play::{Limits, Outcome, Script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, watch_script};
 
 fn bully_lab() -> &'static Lab {
     &crate::LAB
 }
 
 /// Runs a witness with the given variant. Returns the outcome and the rules that fired.
-fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
+fn run_witness(witness: &Witness, variant: &str) -> (ScriptOutcome, Vec<&'static str>) {
     let mut script: Script = witness.script.parse().expect("a witness parses");
     script.setup.set_variant(variant).unwrap();
     let mut fired: Vec<&str> = Vec::new();

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use faultline_kit::{Run, Setup, run_until};
 use faultline_play::analysis::search::{Attack, Plan, Search, Target, attack, heal_everything};
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 use faultline_sim::rng::mix;
 use faultline_sim::{Input, Span};
 use faultline_testkit::drawn::Drawn;
@@ -17,7 +17,7 @@ use crate::spec::store;
 
 faultline_testkit::lab_tests!(crate::LAB);
 
-fn play(lines: &str) -> Outcome {
+fn play(lines: &str) -> ScriptOutcome {
     let script = format!("lab clocks talk_ms=0 {lines}").replace("; ", "\n");
     run_script(&script.parse().unwrap(), Limits::default()).unwrap()
 }

@@ -4,7 +4,7 @@ mod picture;
 
 use faultline_kit::{Setup, run_until};
 use faultline_play::analysis::search::{Plan, Search, Target};
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
 use faultline_testkit::played_script::play_script;
@@ -24,7 +24,7 @@ pub fn hurry(setup: &mut Setup) {
     }
 }
 
-fn play(lines: &str) -> Outcome {
+fn play(lines: &str) -> ScriptOutcome {
     let script = format!("lab commit {lines}").replace("; ", "\n");
     let outcome = run_script(&script.parse().unwrap(), Limits::default()).unwrap();
     assert_eq!(outcome.problems, [], "{script}");

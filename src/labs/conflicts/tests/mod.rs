@@ -5,7 +5,7 @@ use faultline_picture::MarkShape;
 use faultline_picture::history::scope;
 use faultline_play::analysis::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target};
 use faultline_play::explain::headline::CheckedHeadline;
-use faultline_play::{Limits, Outcome, Script, Session, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, Session, run_script};
 use faultline_sim::Time;
 use faultline_sim::linearizability::{Finding, Object};
 use faultline_testkit::drawn::Drawn;
@@ -32,7 +32,7 @@ fn after_split(settings: &str, lines: &str) -> String {
     )
 }
 
-fn run(lines: &str) -> Outcome {
+fn run(lines: &str) -> ScriptOutcome {
     let outcome =
         run_script(&lines.replace("; ", "\n").parse().unwrap(), Limits::default()).unwrap();
     assert!(

@@ -3,13 +3,13 @@
 use std::fmt;
 
 use faultline_kit::Syntax;
-use faultline_kit::records::{Answer, ClientTimer, Request};
+use faultline_kit::records::{ClientTimer, RecordAnswer, RecordRequest};
 use faultline_sim::Message;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
-    Ask(Request),
-    Answer(Answer),
+    Ask(RecordRequest),
+    Answer(RecordAnswer),
 }
 
 impl fmt::Display for Msg {
@@ -32,8 +32,8 @@ impl Message for Msg {
     }
 }
 
-impl From<Request> for Msg {
-    fn from(request: Request) -> Msg {
+impl From<RecordRequest> for Msg {
+    fn from(request: RecordRequest) -> Msg {
         Msg::Ask(request)
     }
 }

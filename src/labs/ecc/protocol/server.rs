@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_kit::records::{Answer, Number, Request};
+use faultline_kit::records::{Number, RecordAnswer, RecordRequest};
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly, phrase};
 
@@ -69,22 +69,22 @@ impl NodeRole<Node> for Server {
         let Msg::Ask(request) = msg else { panic!("the server receives only requests") };
         self.events.clear();
         let answer = match request {
-            Request::Read { record, number } => {
+            RecordRequest::Read { record, number } => {
                 let reading = self.read_record(record, cx);
                 cx.finish_request(number);
                 match reading.value() {
-                    Some(value) => Answer::Value { record, number, value },
-                    None => Answer::Lost { record, number },
+                    Some(value) => RecordAnswer::Value { record, number, value },
+                    None => RecordAnswer::Lost { record, number },
                 }
             }
-            Request::Write { record, number, value } => {
+            RecordRequest::Write { record, number, value } => {
                 let newest = self.record_mut(record).write_number;
                 if number > newest {
                     self.write_record(record, number, value, cx)
                 } else {
                     fire!(cx, WrittenAlready, number, newest)
                 }
-                Answer::Written { record, number }
+                RecordAnswer::Written { record, number }
             }
         };
 

@@ -3,7 +3,7 @@
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
 
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
 
@@ -11,7 +11,7 @@ use crate::LAB;
 
 faultline_testkit::lab_tests!(crate::LAB, expected_violations: &[("a-lost-disk", &["sold-once"])]);
 
-fn play(lines: &str) -> Outcome {
+fn play(lines: &str) -> ScriptOutcome {
     let script: Script =
         lines.replace("; ", "\n").parse().unwrap_or_else(|why| panic!("{why}: {lines}"));
     let outcome = run_script(&script, Limits::default()).unwrap();

@@ -2,7 +2,7 @@
 
 use faultline_kit::{Run, Setup};
 use faultline_play::analysis::search::{Plan, Search, Target};
-use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script, watch_script};
 use faultline_sim::{Fact, Step};
 use faultline_testkit::effort;
 
@@ -14,7 +14,7 @@ fn script(lines: &str) -> Script {
     format!("lab queue {lines}").replace("; ", "\n").parse().unwrap()
 }
 
-fn play(lines: &str) -> Outcome {
+fn play(lines: &str) -> ScriptOutcome {
     let outcome = run_script(&script(lines), Limits::default()).unwrap();
     assert_eq!(outcome.problems, [], "{lines}");
     outcome

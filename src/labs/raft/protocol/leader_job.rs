@@ -6,8 +6,8 @@
 //! committed.
 
 use faultline_kit::jobs::{
-    Answer, Decision, JobClient, JobMsg, JobView, Jobs, LeaderState, Record, Request, Storage,
-    reasons,
+    JobAnswer, JobClient, JobMsg, JobRequest, JobView, Jobs, LeaderDecision, LeaderState, Record,
+    Storage, reasons,
 };
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Time};
@@ -31,15 +31,15 @@ impl Server {
         }
     }
 
-    fn on_job_request(&mut self, from: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
-        if !self.is_leader() && request != Request::Read {
+    fn on_job_request(&mut self, from: NodeId, request: JobRequest, cx: &mut Cx<'_, Node>) {
+        if !self.is_leader() && request != JobRequest::Read {
             let leader = self.leader;
             let term = self.disk.term;
             match leader {
                 Some(leader) => fire!(cx, Refuse::LeaderOfTerm, leader, term),
                 None => fire!(cx, Refuse::NoLeaderInTerm, term),
             }
-            return send_answer(from, Answer::NotLeader(leader), cx);
+            return send_answer(from, JobAnswer::NotLeader(leader), cx);
         }
 
         let me = cx.me();
@@ -47,24 +47,24 @@ impl Server {
         let next = self.disk.log.last_index().next();
         let decision = self.job_state.decide((me, from), request, (now, next.0), &cx.config().jobs);
         match decision {
-            Decision::Answer(reply) => {
+            LeaderDecision::Answer(reply) => {
                 fire!(cx, AnswerAtOnce, from, answer = reply);
                 send_answer(from, reply, cx);
             }
-            Decision::Record { .. } if self.rejects_during_transfer(cx) => {
+            LeaderDecision::Record { .. } if self.rejects_during_transfer(cx) => {
                 // Reply as if there were no leader, so that the client retries until a leader can record the decision.
                 fire!(cx, AnswerAtOnce::Transferring);
-                send_answer(from, Answer::NotLeader(None), cx);
+                send_answer(from, JobAnswer::NotLeader(None), cx);
             }
             // The decision could depend on log entries that are not applied yet, so reply that the leader is busy.
-            Decision::Record { .. }
+            LeaderDecision::Record { .. }
                 if !is_independent_of_earlier_decisions(request)
                     && self.last_applied.next() != next =>
             {
                 fire!(cx, AnswerAtOnce::NotApplied, last_applied = self.last_applied);
-                send_answer(from, Answer::Busy, cx);
+                send_answer(from, JobAnswer::Busy, cx);
             }
-            Decision::Record { record, again } => {
+            LeaderDecision::Record { record, again } => {
                 if again {
                     fire!(cx, HandOutAgain, record);
                 }
@@ -98,14 +98,17 @@ impl Server {
 }
 
 /// Returns whether a request can be decided independently of earlier decisions.
-fn is_independent_of_earlier_decisions(request: Request) -> bool {
+fn is_independent_of_earlier_decisions(request: JobRequest) -> bool {
     match request {
-        Request::Write(_) | Request::Finish(_) | Request::Release(_) | Request::Read => true,
-        Request::Acquire(_) | Request::Take | Request::Publish => false,
+        JobRequest::Write(_)
+        | JobRequest::Finish(_)
+        | JobRequest::Release(_)
+        | JobRequest::Read => true,
+        JobRequest::Acquire(_) | JobRequest::Take | JobRequest::Publish => false,
     }
 }
 
-fn send_answer(to: NodeId, answer: Answer, cx: &mut Cx<'_, Node>) {
+fn send_answer(to: NodeId, answer: JobAnswer, cx: &mut Cx<'_, Node>) {
     cx.send(to, JobMsg::Answer(answer).into());
 }
 

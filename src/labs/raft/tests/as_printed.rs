@@ -3,7 +3,7 @@
 
 use faultline_kit::{Lab, Setup, Witness};
 use faultline_play::analysis::search::{Attack, TimedInput, attack, heal_everything};
-use faultline_play::{Limits, Outcome, Script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, watch_script};
 use faultline_sim::Span;
 
 /// The rule of each flaw, RF-1 to RF-14.
@@ -37,7 +37,7 @@ fn is_invariant(name: &str) -> bool {
 }
 
 /// Runs a witness with the given variant. Returns the outcome and the rules that fired.
-fn run_witness(witness: &Witness, variant: &str) -> (Outcome, Vec<&'static str>) {
+fn run_witness(witness: &Witness, variant: &str) -> (ScriptOutcome, Vec<&'static str>) {
     let mut script: Script = witness.script.parse().expect("a witness parses");
     script.setup.set_variant(variant).unwrap();
     let mut fired: Vec<&str> = Vec::new();

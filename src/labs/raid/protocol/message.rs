@@ -3,7 +3,7 @@
 use std::fmt;
 
 use faultline_kit::Syntax;
-use faultline_kit::records::{Answer, ClientTimer, Request};
+use faultline_kit::records::{ClientTimer, RecordAnswer, RecordRequest};
 use faultline_sim::{Message, NodeId};
 
 use super::code::Chunk;
@@ -20,8 +20,8 @@ pub struct Sector {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
-    Ask(Request),
-    Answer(Answer),
+    Ask(RecordRequest),
+    Answer(RecordAnswer),
     /// The array asks a disk for a sector. The reply echoes `task`, the id of the requesting task.
     Get {
         stripe: Stripe,
@@ -101,8 +101,8 @@ impl Message for Msg {
     }
 }
 
-impl From<Request> for Msg {
-    fn from(request: Request) -> Msg {
+impl From<RecordRequest> for Msg {
+    fn from(request: RecordRequest) -> Msg {
         Msg::Ask(request)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol, Request};
+use faultline_kit::records::{Client, ClientSettings, Memory, RecordProtocol, RecordRequest};
 use faultline_kit::{NodeRole, roles};
 use faultline_sim::{Cx, LinkSettings, NodeId, NodeView, Panel, Protocol, tr};
 
@@ -56,8 +56,8 @@ impl NodeRole<Node> for Client {
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_, Node>) {
         // The client assigns the sequence number.
         let request = match command {
-            Command::Read(record) => Request::Read { record, number: 0 },
-            Command::Write(record, value) => Request::Write { record, number: 0, value },
+            Command::Read(record) => RecordRequest::Read { record, number: 0 },
+            Command::Write(record, value) => RecordRequest::Write { record, number: 0, value },
         };
         Client::on_command(self, request, cx);
     }

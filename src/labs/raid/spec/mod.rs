@@ -6,7 +6,7 @@ mod readings;
 use std::rc::Rc;
 
 use faultline_kit::Definition;
-use faultline_kit::records::{Client, Request, Truth};
+use faultline_kit::records::{Client, RecordRequest, Truth};
 use faultline_picture::{Drawing, drawing};
 use faultline_sim::stage::Stage;
 use faultline_sim::{
@@ -76,7 +76,8 @@ impl Spec<Node> for RaidSpec {
                 let waits = client(world).is_some_and(Client::waits);
                 self.expected_values.client_waits(waits, world.now());
                 // A new read replaces the pending one.
-                if world.last_sent().any(|it| matches!(it.1, Msg::Ask(Request::Read { .. }))) {
+                if world.last_sent().any(|it| matches!(it.1, Msg::Ask(RecordRequest::Read { .. })))
+                {
                     self.request_started_at = Some(world.now());
                 } else if let Some(asked) = self.request_started_at.take_if(|_| !waits) {
                     self.last_latency = client(world).map(|_| world.now().since(asked));

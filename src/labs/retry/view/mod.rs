@@ -17,7 +17,7 @@ use faultline_kit::backoff::Backoff;
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Arrivals, PathNode, carries_answers, carries_calls, stage::is_awaited};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
-use faultline_picture::{Look, Request, Sheet, Subject};
+use faultline_picture::{Look, Sheet, StagedRequest, Subject};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Condition, Input, NodeId, RequestLog, Span, Time, World, tr, trn};
 
@@ -241,7 +241,7 @@ impl Subject for Facts {
             .collect()
     }
 
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         if self.tree.is_some() { Vec::new() } else { self.pool.requests() }
     }
 }

@@ -11,7 +11,7 @@ pub use actions::suggested_actions;
 use faultline_kit::path::flow::Counts;
 use faultline_kit::path::{Arrivals, PathNode, Work, carries_answers, carries_calls, stage};
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Users};
-use faultline_picture::{Look, Rect, Request, Sheet, Subject, xywh};
+use faultline_picture::{Look, Rect, Sheet, StagedRequest, Subject, xywh};
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Input, RequestLog, Span, Time, World, tr};
 
@@ -191,7 +191,7 @@ impl Subject for Facts {
         rows.into_iter().chain(self.services.iter().map(Server::row)).collect()
     }
 
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         self.pool.requests()
     }
 }

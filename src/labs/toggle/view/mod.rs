@@ -11,7 +11,7 @@ use faultline_kit::path::{PathNode, carries_answers, carries_calls};
 use faultline_kit::words::capitalized;
 use faultline_picture::requests::{CLIENT, Passage, Pool, Server, Traffic, Trouble, Users};
 use faultline_picture::{
-    Brush, Look, Paint, Rect, Request, Sheet, Subject, Tone, stroke, xy, xywh,
+    Brush, Look, Paint, Rect, Sheet, StagedRequest, Subject, Tone, stroke, xy, xywh,
 };
 use faultline_sim::language::{grouped, translate};
 use faultline_sim::panel::{Block, Form};
@@ -323,7 +323,7 @@ impl Subject for Facts {
         rows
     }
 
-    fn requests(&self) -> Vec<(Request, Look)> {
+    fn requests(&self) -> Vec<(StagedRequest, Look)> {
         self.pool.requests()
     }
 }

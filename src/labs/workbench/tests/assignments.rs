@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_course::lesson::submission::{Key, LessonRef, Replay, write};
+use faultline_course::lesson::submission::{LessonKey, LessonRef, Replay, write};
 use faultline_course::lesson::{Lesson, LessonPlayer, Move, TaskView, check, read, text_of};
 use faultline_grading::Grading;
 use faultline_kit::{Lab, Setup};
@@ -213,7 +213,8 @@ fn submitted_program_is_graded_even_if_email_strips_indentation() {
     let (mut player, is_done, task) = run_with_edits(id, &fix);
 
     assert!(is_done, "{task:#?}");
-    let key = Rc::new(Key::new(LessonRef::new(Some(id), text_of(id).unwrap()), load_lesson(id)));
+    let key =
+        Rc::new(LessonKey::new(LessonRef::new(Some(id), text_of(id).unwrap()), load_lesson(id)));
     let work = player.record().work.clone();
     let score = Replay::new(key.clone(), work.clone()).finish().unwrap();
     assert_eq!((score.is_full(), score.seeds.got), (true, 21));
@@ -233,7 +234,7 @@ fn submitted_program_is_graded_even_if_email_strips_indentation() {
 
 #[test]
 fn a_submission_that_exceeds_resource_limits_is_still_graded() {
-    let key = Rc::new(Key::new(
+    let key = Rc::new(LessonKey::new(
         LessonRef::new(Some(BULLY_ASSIGNMENT_ID), text_of(BULLY_ASSIGNMENT_ID).unwrap()),
         load_lesson(BULLY_ASSIGNMENT_ID),
     ));

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_course::lesson::submission::{
-    CardWork, Key, LessonRef, Replay, Score, TaskWork, Work, submit_program,
+    CardWork, LessonKey, LessonRef, Replay, Score, TaskWork, Work, submit_program,
 };
 use faultline_course::lesson::{
     AssignmentChecks, CheckReport, Failure, Lesson, LessonPlayer, check, read, text_of,
@@ -43,7 +43,9 @@ fn reasons(report: &CheckReport) -> Vec<(usize, &Failure)> {
 }
 
 fn score(text: &str, work: Work) -> Score {
-    Replay::new(Rc::new(Key::new(LessonRef::new(None, text), parse(text))), work).finish().unwrap()
+    Replay::new(Rc::new(LessonKey::new(LessonRef::new(None, text), parse(text))), work)
+        .finish()
+        .unwrap()
 }
 
 fn work_of(program: &str) -> Work {
@@ -126,7 +128,7 @@ fn a_step_reports_every_invariant_that_it_violates_except_by_the_earlier_rules()
 #[test]
 fn an_assignment_of_0_5_0_is_marked_by_its_own_rules() {
     let text = include_str!("../content/earlier/retry-without-harm.5b1c6d75.txt");
-    let key = Key::new(LessonRef::new(None, text), parse(text));
+    let key = LessonKey::new(LessonRef::new(None, text), parse(text));
     let program = include_str!("programs/retry-no-pause-on-timeout.py");
 
     let points = submit_program("Ada", key, program).unwrap().1;
@@ -152,7 +154,7 @@ fn a_comment_does_not_disguise_the_published_solution() {
     let solution = &lesson.cards[0].assignment().unwrap().solution.as_ref().unwrap().text;
     let disguised = format!("# My own work\n{solution}");
 
-    let key = Key::new(LessonRef::new(None, &text), lesson.clone());
+    let key = LessonKey::new(LessonRef::new(None, &text), lesson.clone());
     assert_eq!(submit_program("Ben", key, &disguised).unwrap().1.got, 0);
 }
 
@@ -393,7 +395,7 @@ fn a_goal_earns_points_only_if_it_holds_in_every_run_unless_the_submission_is_ol
         include_str!("programs/retry-key-after-failure.py"),
     ]
     .map(|program| {
-        submit_program("Ada", Key::new(LessonRef::new(Some(id), text), parse(text)), program)
+        submit_program("Ada", LessonKey::new(LessonRef::new(Some(id), text), parse(text)), program)
             .unwrap()
             .1
     });

@@ -17,7 +17,7 @@ const MIN_RATIO_FOR_LOG_AXIS: u64 = 20;
 
 /// A chart of one measure's distribution under each setup.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Chart {
+pub struct DistributionChart {
     /// One shape per setup.
     pub shapes: Vec<Shape>,
     /// Ticks of the x-axis, from left to right.
@@ -48,10 +48,10 @@ pub struct Tick {
     pub label: String,
 }
 
-impl Chart {
+impl DistributionChart {
     /// Lays out the distributions on a shared x-axis. The chart is empty if no run has a value.
-    pub fn new(distributions: &[Distribution], measure: &Measure) -> Chart {
-        let Some(axis) = Axis::covering(distributions) else { return Chart::default() };
+    pub fn new(distributions: &[Distribution], measure: &Measure) -> DistributionChart {
+        let Some(axis) = Axis::covering(distributions) else { return DistributionChart::default() };
         let binned: Vec<Vec<usize>> =
             distributions.iter().map(|distribution| axis.bin_counts(distribution)).collect();
         let tallest = binned.iter().flatten().copied().max().unwrap_or(0).max(1);
@@ -64,7 +64,7 @@ impl Chart {
         let ticks = axis.tick_values().into_iter();
         let ticks =
             ticks.map(|value| Tick { at: axis.to_coordinate(value), label: measure.words(value) });
-        Chart {
+        DistributionChart {
             shapes: distributions.iter().zip(&binned).map(shape).collect(),
             ticks: ticks.collect(),
             logarithmic: axis.logarithmic,
@@ -165,7 +165,7 @@ mod tests {
     #[test]
     fn histogram_bars_and_cdf_line_are_positioned_by_value() {
         let distribution = Distribution::new([Some(0), Some(50), Some(50), Some(100)]);
-        let chart = Chart::new(&[distribution], &Measure::violations());
+        let chart = DistributionChart::new(&[distribution], &Measure::violations());
         assert!(!chart.logarithmic);
         assert_eq!(chart.tallest, 2);
         assert_eq!(chart.shapes[0].line, "M0 1000H0V750H500V500V250H1000V0H1000");
@@ -177,14 +177,15 @@ mod tests {
 
     #[test]
     fn cdf_stays_below_100_percent_when_some_runs_have_no_value() {
-        let chart = Chart::new(&[Distribution::new([Some(1), None])], &Measure::violations());
+        let chart =
+            DistributionChart::new(&[Distribution::new([Some(1), None])], &Measure::violations());
         assert!(chart.shapes[0].line.ends_with("V500H1000"), "{chart:?}");
     }
 
     #[test]
     fn a_long_tail_gets_a_logarithmic_axis() {
         let distribution = Distribution::new([Some(100), Some(1_000), Some(10_000)]);
-        let chart = Chart::new(&[distribution], &Measure::violations());
+        let chart = DistributionChart::new(&[distribution], &Measure::violations());
         assert!(chart.logarithmic);
         let ticks: Vec<u32> = chart.ticks.iter().map(|tick| tick.at).collect();
         assert_eq!(ticks, [0, 151, 349, 500, 651, 849, 1000]);
@@ -193,8 +194,8 @@ mod tests {
     #[test]
     fn chart_is_empty_when_no_run_has_a_value() {
         assert_eq!(
-            Chart::new(&[Distribution::new([None])], &Measure::violations()),
-            Chart::default()
+            DistributionChart::new(&[Distribution::new([None])], &Measure::violations()),
+            DistributionChart::default()
         );
     }
 }

@@ -19,7 +19,7 @@ use crate::analysis::measure::{Measure, MeasureRecorder};
 use crate::script::run::{Limits, PlaybackEvent, ScriptPlayer};
 use crate::script::{Script, ScriptError};
 
-pub use chart::{Chart, SIDE, Shape, Tick};
+pub use chart::{DistributionChart, SIDE, Shape, Tick};
 pub use distribution::{Buckets, Distribution};
 pub use part::{BatchPart, PartResult};
 pub use sweep::{Axes, Curve, Curves, Sweep};

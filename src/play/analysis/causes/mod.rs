@@ -14,15 +14,15 @@ use crate::explain::faults::Fault;
 use crate::explain::press::Presses;
 use crate::{Recorded, Session};
 
-pub use replay::{Harm, Row};
-pub use verdict::{Kind, Verdict};
+pub use replay::{HarmedShare, Row};
+pub use verdict::{AnswerKind, Verdict};
 
 /// Maximum number of varied faults. Each one doubles the replays.
 const VARIED_MAX: usize = 4;
 
 /// The subject of an experiment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Question {
+pub enum CauseQuestion {
     /// The latest failure.
     Failure,
     /// The lasting damage at the playhead.
@@ -31,7 +31,7 @@ pub enum Question {
 
 /// The replays that answer a question.
 pub struct Experiment {
-    question: Question,
+    question: CauseQuestion,
     setup: Setup,
     /// The run before the period, and before the first varied fault.
     start: Box<dyn Run>,
@@ -47,7 +47,7 @@ pub struct Experiment {
 }
 
 /// The result of an experiment.
-pub struct Answer {
+pub struct CauseAnswer {
     /// The conclusion from the rows.
     pub verdict: Verdict,
     /// One replay for each subset, the most harmful first.
@@ -56,7 +56,7 @@ pub struct Answer {
 
 impl Experiment {
     /// Plans the experiment for a session's playhead, or says why there is nothing to try.
-    pub fn new(session: &Session, question: Question) -> Result<Experiment, String> {
+    pub fn new(session: &Session, question: CauseQuestion) -> Result<Experiment, String> {
         let scene = session.run().outline();
         let (began, ended) = question.interval(&scene)?;
         let inputs =
@@ -65,7 +65,7 @@ impl Experiment {
         faults.retain(|it| it.time <= ended);
 
         let mut period = (ended, ended);
-        if question == Question::Failure {
+        if question == CauseQuestion::Failure {
             faults = suspects::suspects(&scene, &faults);
             let end = ended.max(began + WINDOW);
             period = (Time(end.0 - WINDOW.0), end);
@@ -116,7 +116,7 @@ impl Experiment {
     }
 
     /// Runs the replays as a [task](crate::jobs::RunningTask), and reports how many have finished.
-    pub async fn run(self: Rc<Self>, progress: impl Fn(usize)) -> Result<Answer, String> {
+    pub async fn run(self: Rc<Self>, progress: impl Fn(usize)) -> Result<CauseAnswer, String> {
         let mut rows = Vec::new();
         for subset in 0..self.replay_count() {
             let kept = self.varied.iter().enumerate().filter(|(index, _)| subset >> index & 1 == 1);
@@ -129,7 +129,7 @@ impl Experiment {
         rows.sort_by_key(|it| {
             (std::cmp::Reverse((it.harm.ppm(), it.faults.len())), it.faults.clone())
         });
-        Ok(Answer { verdict, rows })
+        Ok(CauseAnswer { verdict, rows })
     }
 
     /// Returns a fault's description, with its place in the experiment if that is unusual.
@@ -145,17 +145,17 @@ impl Experiment {
     }
 }
 
-impl Question {
+impl CauseQuestion {
     /// Returns when the harm began, and the last time at which an input can have affected it.
     fn interval(self, scene: &Scene) -> Result<(Time, Time), &'static str> {
         match (self, scene.failures.last()) {
-            (Question::Failure, Some(&(began, _))) if scene.service.failed => {
+            (CauseQuestion::Failure, Some(&(began, _))) if scene.service.failed => {
                 Ok((began, scene.time))
             }
-            (Question::Failure, Some(failure)) => Ok(*failure),
-            (Question::Failure, None) => Err(tr!("The service has not failed in this run.")),
-            (Question::Damage, _) if scene.damage.is_some() => Ok((scene.time, scene.time)),
-            (Question::Damage, _) => Err(tr!("This run has no lasting damage.")),
+            (CauseQuestion::Failure, Some(failure)) => Ok(*failure),
+            (CauseQuestion::Failure, None) => Err(tr!("The service has not failed in this run.")),
+            (CauseQuestion::Damage, _) if scene.damage.is_some() => Ok((scene.time, scene.time)),
+            (CauseQuestion::Damage, _) => Err(tr!("This run has no lasting damage.")),
         }
     }
 }

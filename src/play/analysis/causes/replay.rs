@@ -4,7 +4,7 @@ use faultline_kit::Run;
 use faultline_sim::{Scene, StepIndex, Time, tr};
 use serde::Serialize;
 
-use super::{Experiment, Question};
+use super::{CauseQuestion, Experiment};
 use crate::jobs::pause;
 use crate::script::{Action, Line};
 use crate::session::recording_line;
@@ -15,22 +15,22 @@ const STEPS_PER_SLICE: StepIndex = 32;
 
 /// A share of the users. Damage counts as one of one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
-pub struct Harm {
+pub struct HarmedShare {
     /// Number of users that fail.
     pub failing: u32,
     /// Number of all users.
     pub total: u32,
 }
 
-impl Harm {
+impl HarmedShare {
     /// Returns the harm that a run shows now.
-    pub fn of(run: &dyn Run, question: Question) -> Harm {
+    pub fn of(run: &dyn Run, question: CauseQuestion) -> HarmedShare {
         match (question, run.service()) {
-            (Question::Failure, it) => {
-                Harm { failing: if it.failed { it.failing } else { 0 }, total: it.total }
+            (CauseQuestion::Failure, it) => {
+                HarmedShare { failing: if it.failed { it.failing } else { 0 }, total: it.total }
             }
-            (Question::Damage, _) => {
-                Harm { failing: run.requests().damage().is_some().into(), total: 1 }
+            (CauseQuestion::Damage, _) => {
+                HarmedShare { failing: run.requests().damage().is_some().into(), total: 1 }
             }
         }
     }
@@ -41,11 +41,11 @@ impl Harm {
     }
 
     /// Returns the harm in words: "1 of 2".
-    pub fn describe(self, question: Question) -> String {
+    pub fn describe(self, question: CauseQuestion) -> String {
         match (question, self) {
-            (Question::Failure, Harm { failing, total }) => tr!("{failing} of {total}"),
-            (Question::Damage, Harm { failing: 0, .. }) => tr!("No damage").into(),
-            (Question::Damage, _) => tr!("Damage").into(),
+            (CauseQuestion::Failure, HarmedShare { failing, total }) => tr!("{failing} of {total}"),
+            (CauseQuestion::Damage, HarmedShare { failing: 0, .. }) => tr!("No damage").into(),
+            (CauseQuestion::Damage, _) => tr!("Damage").into(),
         }
     }
 }
@@ -56,7 +56,7 @@ pub struct Row {
     /// The numbers of the varied faults that it includes.
     pub faults: Vec<usize>,
     /// The greatest harm in the period.
-    pub harm: Harm,
+    pub harm: HarmedShare,
     /// The position and the time at which it first has that harm.
     #[serde(skip)]
     pub worst_at: (StepIndex, Time),
@@ -109,7 +109,7 @@ impl Experiment {
 struct Replay<'a> {
     experiment: &'a Experiment,
     run: Box<dyn Run>,
-    worst: Option<(Harm, (StepIndex, Time))>,
+    worst: Option<(HarmedShare, (StepIndex, Time))>,
 }
 
 impl Replay<'_> {
@@ -143,7 +143,7 @@ impl Replay<'_> {
 
     fn measure(&mut self) {
         if self.run.now() >= self.experiment.period.0 {
-            let harm = Harm::of(&*self.run, self.experiment.question);
+            let harm = HarmedShare::of(&*self.run, self.experiment.question);
             if self.worst.is_none_or(|(worst, _)| harm.ppm() > worst.ppm()) {
                 self.worst = Some((harm, (self.run.next_step(), self.run.now())));
             }

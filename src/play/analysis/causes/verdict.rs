@@ -4,12 +4,12 @@ use faultline_kit::words::format_list;
 use faultline_sim::tr;
 use serde::Serialize;
 
-use super::{Harm, Question};
+use super::{CauseQuestion, HarmedShare};
 
 /// The form of an answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Kind {
+pub enum AnswerKind {
     /// There is no harm to explain.
     #[default]
     None,
@@ -29,14 +29,14 @@ pub enum Kind {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Verdict {
     /// The form of the answer.
-    pub kind: Kind,
+    pub kind: AnswerKind,
     /// The sets that are enough and contain no smaller one that is, as the numbers of their faults.
     pub sets: Vec<Vec<usize>>,
 }
 
 impl Verdict {
     /// `rows` has every subset, and ends with the full set.
-    pub(super) fn of(rows: &[(Vec<usize>, Harm)]) -> Verdict {
+    pub(super) fn of(rows: &[(Vec<usize>, HarmedShare)]) -> Verdict {
         let Some((_, full)) = rows.last().filter(|(_, harm)| harm.failing > 0) else {
             return Verdict::default();
         };
@@ -49,47 +49,47 @@ impl Verdict {
         sets.sort_by_key(|it| (it.len(), it.clone()));
 
         let kind = match &sets[..] {
-            [set] if set.is_empty() => Kind::Without,
-            [set] if set.len() == 1 => Kind::Alone,
+            [set] if set.is_empty() => AnswerKind::Without,
+            [set] if set.len() == 1 => AnswerKind::Alone,
             [set] if rows.iter().all(|(row, harm)| harm.failing == 0 || includes(row, set)) => {
-                Kind::Together
+                AnswerKind::Together
             }
-            [_] => Kind::AddsUp,
-            _ => Kind::Either,
+            [_] => AnswerKind::AddsUp,
+            _ => AnswerKind::Either,
         };
         Verdict { kind, sets }
     }
 
     /// Returns the answer in one sentence. Its only digits are the numbers of faults.
-    pub fn sentence(&self, question: Question) -> String {
+    pub fn sentence(&self, question: CauseQuestion) -> String {
         let sets = self.sets.iter().map(|it| format_list(it));
         let faults = sets.reduce(|first, second| tr!("{first}; {second}")).unwrap_or_default();
 
         match (self.kind, question) {
-            (Kind::None, _) => {
+            (AnswerKind::None, _) => {
                 tr!("The replay with all faults shows no harm in this period.").into()
             }
-            (Kind::Without, Question::Failure) => {
+            (AnswerKind::Without, CauseQuestion::Failure) => {
                 tr!("Users also fail without these faults.").into()
             }
-            (Kind::Without, Question::Damage) => {
+            (AnswerKind::Without, CauseQuestion::Damage) => {
                 tr!("There is also damage without these faults.").into()
             }
-            (Kind::Alone, _) => tr!("Fault {faults} alone is enough."),
-            (Kind::Together, Question::Failure) => {
+            (AnswerKind::Alone, _) => tr!("Fault {faults} alone is enough."),
+            (AnswerKind::Together, CauseQuestion::Failure) => {
                 tr!("In these replays, users fail only with {faults} together.")
             }
-            (Kind::Together, Question::Damage) => {
+            (AnswerKind::Together, CauseQuestion::Damage) => {
                 tr!("In these replays, there is damage only with {faults} together.")
             }
-            (Kind::AddsUp, _) => tr!("Faults {faults} do more harm together."),
-            (Kind::Either, _) => tr!("Each of these is enough: {faults}."),
+            (AnswerKind::AddsUp, _) => tr!("Faults {faults} do more harm together."),
+            (AnswerKind::Either, _) => tr!("Each of these is enough: {faults}."),
         }
     }
 }
 
 /// Returns whether harm exceeds three quarters of the full set's. Three of four equal parts are then not enough.
-fn is_enough(harm: Harm, full: Harm) -> bool {
+fn is_enough(harm: HarmedShare, full: HarmedShare) -> bool {
     4 * u128::from(harm.failing) * u128::from(full.total)
         > 3 * u128::from(full.failing) * u128::from(harm.total)
 }
@@ -103,19 +103,19 @@ mod tests {
     use super::*;
 
     /// Returns the rows in which `failing[subset]` of four users fail.
-    fn table(failing: &[u32]) -> Vec<(Vec<usize>, Harm)> {
+    fn table(failing: &[u32]) -> Vec<(Vec<usize>, HarmedShare)> {
         let set = |subset: usize| (1..=4).filter(|it| subset >> (it - 1) & 1 == 1).collect();
         failing
             .iter()
             .enumerate()
-            .map(|(subset, &failing)| (set(subset), Harm { failing, total: 4 }))
+            .map(|(subset, &failing)| (set(subset), HarmedShare { failing, total: 4 }))
             .collect()
     }
 
     #[test]
     fn three_of_four_equal_parts_are_not_enough() {
         let verdict = Verdict::of(&table(&(0..16).map(u32::count_ones).collect::<Vec<_>>()));
-        assert_eq!(verdict, Verdict { kind: Kind::AddsUp, sets: vec![vec![1, 2, 3, 4]] });
+        assert_eq!(verdict, Verdict { kind: AnswerKind::AddsUp, sets: vec![vec![1, 2, 3, 4]] });
     }
 
     #[test]
@@ -125,7 +125,7 @@ mod tests {
                 (0..8).map(|row| [0, 2, 4][code / 3_usize.pow(row) % 3]).collect();
             let rows = table(&failing);
             let verdict = Verdict::of(&rows);
-            assert_eq!(verdict.kind == Kind::None, failing[7] == 0);
+            assert_eq!(verdict.kind == AnswerKind::None, failing[7] == 0);
 
             for (row, harm) in rows.iter().filter(|_| failing[7] > 0) {
                 let contained = verdict.sets.iter().filter(|it| includes(row, it)).count();
@@ -136,7 +136,7 @@ mod tests {
                 }
 
                 assert!(
-                    verdict.kind != Kind::Together || harm.failing == 0 || contained == 1,
+                    verdict.kind != AnswerKind::Together || harm.failing == 0 || contained == 1,
                     "{failing:?}"
                 );
             }

@@ -5,7 +5,7 @@ use crate::{STEPS_PER_MOVE_MAX, ScheduledAction, Session};
 use faultline_sim::view::Envelope;
 use faultline_sim::{Input, InputError, StepIndex, tr};
 
-use super::{Kind, Runs, Side, Skipped};
+use super::{ComparisonKind, Runs, Side, Skipped};
 
 /// The result of applying an action to all runs.
 pub struct ActionResults {
@@ -85,13 +85,14 @@ impl Runs {
         let Input::Set(name, _) = input else { return false };
         let sessions = self.sides.iter().map(|side| &side.session);
         let mut values = sessions.filter_map(|it| it.lab().param(name).map(|_| it.param(name)));
-        self.kind != Kind::Runs && values.next().is_some_and(|first| values.any(|it| it != first))
+        self.kind != ComparisonKind::Runs
+            && values.next().is_some_and(|first| values.any(|it| it != first))
     }
 
     /// Returns the inputs that do in the side `to` what these do in the side `from`.
     fn recast(&self, from: usize, to: usize, inputs: &[Targeted]) -> Vec<Targeted> {
         // Forked runs differ in their actions, so a node's part in one says nothing about another.
-        if from == to || self.kind == Kind::Runs {
+        if from == to || self.kind == ComparisonKind::Runs {
             return inputs.to_vec();
         }
 

@@ -7,7 +7,7 @@ use faultline_kit::design::GoalStatus;
 use faultline_kit::words::format_share;
 use faultline_sim::{Look, Span, Time, tr};
 
-use super::{Request, Runs};
+use super::{ComparisonRequest, Runs};
 use crate::{RunId, Script, Session};
 
 /// Simulated time for which designs are compared after the last action, to show whether they recover.
@@ -47,13 +47,13 @@ impl DesignBaseline {
     }
 }
 
-impl Request {
+impl ComparisonRequest {
     /// Compares a previous design with the design of `script`, under the script's actions.
-    pub fn of_designs(script: &Script, previous: &Setup) -> Request {
+    pub fn of_designs(script: &Script, previous: &Setup) -> ComparisonRequest {
         let mut previous = previous.clone();
         previous.seed = script.setup.seed;
         let setups = [previous, script.setup.clone()];
-        Request::of_sides(script, &setups, &|setup| script.for_design(setup))
+        ComparisonRequest::of_sides(script, &setups, &|setup| script.for_design(setup))
     }
 }
 

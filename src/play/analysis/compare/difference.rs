@@ -7,7 +7,7 @@ use super::{Runs, Side};
 
 /// A summary of a run's state at one point in time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Outcome {
+pub struct ComparedState {
     /// Number of running nodes that consider themselves the leader.
     pub leaders: u32,
     /// Whether the service is failing.
@@ -37,7 +37,7 @@ pub struct Divergence {
     /// The simulated time of the divergence.
     pub time: Time,
     /// The outcome of each run at that time.
-    pub outcomes: Vec<Outcome>,
+    pub outcomes: Vec<ComparedState>,
 }
 
 impl Difference {
@@ -50,7 +50,7 @@ impl Difference {
     }
 }
 
-impl Outcome {
+impl ComparedState {
     /// Describes the outcome, such as `two leaders, service fails`. The number of leaders is included only if `led` is
     /// true, which means that the lab has leaders.
     pub fn words(&self, led: bool) -> String {
@@ -82,7 +82,7 @@ impl Outcome {
 }
 
 impl Side {
-    pub(super) fn outcome_at(&self, time: Time) -> Outcome {
+    pub(super) fn outcome_at(&self, time: Time) -> ComparedState {
         let run = self.session.run_at_end();
         let failures = run.failures();
         let begun = failures.partition_point(|(start, _)| *start <= time);
@@ -90,7 +90,7 @@ impl Side {
         let failed = failures[..begun].last().is_some_and(|(_, end)| time < *end || is_lasting);
 
         let sample = self.session.leadership().at(time);
-        Outcome { leaders: sample.leaders, broken: sample.broken, failed }
+        ComparedState { leaders: sample.leaders, broken: sample.broken, failed }
     }
 
     /// Returns the times at which the outcome may have changed, in no order.
@@ -110,7 +110,8 @@ impl Runs {
         times.sort();
 
         let divergence = |time: &Time| {
-            let outcomes: Vec<Outcome> = self.sides.iter().map(|it| it.outcome_at(*time)).collect();
+            let outcomes: Vec<ComparedState> =
+                self.sides.iter().map(|it| it.outcome_at(*time)).collect();
             let differs = outcomes.iter().any(|it| *it != outcomes[0]);
             differs.then_some(Divergence { time: *time, outcomes })
         };

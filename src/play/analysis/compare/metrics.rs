@@ -14,7 +14,7 @@ use faultline_sim::faults::FaultRecord;
 use faultline_sim::language::translate;
 use faultline_sim::{Metric, Scene, Service, Span, Unit, Violation, msg, tr, trn};
 
-use super::{Kind, Runs, Side};
+use super::{ComparisonKind, Runs, Side};
 
 /// Cell text for a metric that does not apply to a run. It is translated where it is shown.
 pub const NOT_APPLICABLE: &str = msg!("not applicable");
@@ -119,7 +119,7 @@ impl Runs {
         let means = tr!("How long the system failed at its job.");
         figures.push(key(numeric_row(tr!("Downtime"), means, Unit::Time, values("downtime"))));
 
-        let common = matches!(self.kind, Kind::Labs(_));
+        let common = matches!(self.kind, ComparisonKind::Labs(_));
         let labs = self.sides().iter().map(|side| side.session.lab());
         let metrics = labs.zip(&scenes).flat_map(|(lab, scene)| {
             scene.metrics.iter().map(move |it| (it, name_of(lab, it.name)))
@@ -197,7 +197,7 @@ impl Runs {
     /// Returns the row for acknowledged writes that were lost, when two labs are compared. If a lab has its own metric
     /// for lost writes, the value comes from that metric. Otherwise it comes from the lab's violated invariants.
     fn lost_writes_row(&self, scenes: &[Scene]) -> Option<Figure> {
-        let Kind::Labs(pair) = self.kind else { return None };
+        let ComparisonKind::Labs(pair) = self.kind else { return None };
         if pair.writes == [None, None] {
             return None;
         }

@@ -27,11 +27,11 @@ use crate::{ActionFilter, CHANGE_MAX, Halt, STEPS_MAX, Session};
 
 pub use actions::ActionResults;
 pub use designs::DesignBaseline;
-pub use difference::{Difference, Divergence, Outcome};
+pub use difference::{ComparedState, Difference, Divergence};
 pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
 pub use playback::Move;
-pub use question::{Change, Question, QuestionSide};
-pub use request::{Request, story_for};
+pub use question::{ExpectedChange, Question, QuestionSide};
+pub use request::{ComparisonRequest, story_for};
 pub use score::{Score, ScoreRow};
 pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
 pub use undo::Reversal;
@@ -66,7 +66,7 @@ pub struct SideSetup {
 
 /// How the sides of a comparison are related.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Kind {
+pub enum ComparisonKind {
     /// The same setup with different actions.
     Runs,
     /// The same script with different setups of one lab.
@@ -78,7 +78,7 @@ pub enum Kind {
 /// One to four runs that share a clock.
 pub struct Runs {
     /// How the sides are related.
-    pub kind: Kind,
+    pub kind: ComparisonKind,
     sides: Vec<Side>,
     /// Number of actions applied so far. Actions are numbered from 1, so this is also the latest action's number.
     action_count: u32,
@@ -109,7 +109,7 @@ pub struct Side {
 
 impl Runs {
     /// Starts a run for each side. Fails if there are fewer than two sides or a setup is invalid.
-    pub fn new(kind: Kind, parts: &[SideSetup]) -> Result<Runs, String> {
+    pub fn new(kind: ComparisonKind, parts: &[SideSetup]) -> Result<Runs, String> {
         if parts.len() < 2 {
             return Err(tr!("A comparison needs at least two runs").into());
         }
@@ -119,7 +119,7 @@ impl Runs {
     }
 
     /// Starts the runs of a request. Fails like [`Runs::new`].
-    pub fn open(request: &Request) -> Result<Runs, String> {
+    pub fn open(request: &ComparisonRequest) -> Result<Runs, String> {
         let rehearsals = request.replays.iter().map(|(side, actions)| {
             Rehearsal::new(*side, &request.parts[*side].script.setup, actions.clone())
         });
@@ -140,10 +140,13 @@ impl Runs {
 
     /// Wraps a single session as a comparison with one side.
     pub fn of_one(session: Session) -> Runs {
-        Runs::of_sides(Kind::Runs, vec![Side::from_session(String::new(), String::new(), session)])
+        Runs::of_sides(
+            ComparisonKind::Runs,
+            vec![Side::from_session(String::new(), String::new(), session)],
+        )
     }
 
-    fn of_sides(kind: Kind, sides: Vec<Side>) -> Runs {
+    fn of_sides(kind: ComparisonKind, sides: Vec<Side>) -> Runs {
         Runs {
             kind,
             sides,
@@ -209,8 +212,11 @@ impl Runs {
         }
         self.name_sides();
 
-        let settle =
-            if self.is_replay || self.kind == Kind::Runs { Span::ZERO } else { SETTLE_TIME };
+        let settle = if self.is_replay || self.kind == ComparisonKind::Runs {
+            Span::ZERO
+        } else {
+            SETTLE_TIME
+        };
         let through = self.sides.iter().map(|side| side.script_end()).max().unwrap_or(Time::ZERO);
 
         // Compute the target time only once. Otherwise every later call would add the settling time again.
@@ -220,7 +226,7 @@ impl Runs {
     }
 
     /// Returns the share of the preparation that is done, if the request names the time at which it ends.
-    pub fn progress(&self, request: &Request) -> Option<f64> {
+    pub fn progress(&self, request: &ComparisonRequest) -> Option<f64> {
         let end = request.at?.0.max(1) as f64;
         let rehearsals = self.rehearsals.iter().map(Rehearsal::clock);
         let known = usize::from(request.known_run.is_some());
@@ -346,7 +352,7 @@ impl Runs {
     /// that was enough.
     fn find_differences(&mut self, max_steps: u64) -> bool {
         // A question is answered by its measures, and this search needs the text of every step.
-        if matches!(self.kind, Kind::Labs(_)) || self.question.is_some() {
+        if matches!(self.kind, ComparisonKind::Labs(_)) || self.question.is_some() {
             return true;
         }
 
@@ -376,7 +382,7 @@ impl Side {
     }
 
     /// Returns the run's outcome at the current time.
-    pub fn outcome(&self) -> Outcome {
+    pub fn outcome(&self) -> ComparedState {
         self.outcome_at(self.session.clock())
     }
 

@@ -47,14 +47,14 @@ pub struct Aspect {
     /// The course's assessment of each lab in this respect, such as "Fast".
     pub words: [&'static str; 2],
     /// The measures for this row. Empty if it cannot be measured.
-    pub measures: &'static [Criterion],
+    pub measures: &'static [AspectTest],
     /// Explanation shown when the measurements contradict the course's assessment.
     pub reason: &'static str,
 }
 
 /// Something that can be measured on runs of both labs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Criterion {
+pub enum AspectTest {
     /// Protocol complexity: the number of distinct rules fired and message kinds sent, over all runs of the table.
     Machinery,
     /// How many of five nodes can crash, one after another, while the rest still agree.
@@ -181,29 +181,29 @@ static BULLY_RAFT: Pair = Pair {
         Aspect {
             name: msg!("Complexity"),
             words: [msg!("Simple"), msg!("Moderate")],
-            measures: &[Criterion::Machinery],
+            measures: &[AspectTest::Machinery],
             reason: "",
         },
         Aspect {
             name: msg!("Fault Tolerance"),
             words: [msg!("Basic"), msg!("Strong")],
-            measures: &[Criterion::CrashesBorne],
+            measures: &[AspectTest::CrashesBorne],
             reason: "",
         },
         Aspect {
             name: msg!("Consistency"),
             words: [msg!("Eventual"), msg!("Strong")],
-            measures: &[Criterion::LeadersInCuts, Criterion::WritesLost],
+            measures: &[AspectTest::LeadersInCuts, AspectTest::WritesLost],
             reason: "",
         },
         Aspect {
             name: msg!("Network Messages"),
             words: [msg!("High during election"), msg!("Moderate")],
             measures: &[
-                Criterion::Messages { nodes: 3 },
-                Criterion::Messages { nodes: 5 },
-                Criterion::Messages { nodes: 7 },
-                Criterion::Messages { nodes: 9 },
+                AspectTest::Messages { nodes: 3 },
+                AspectTest::Messages { nodes: 5 },
+                AspectTest::Messages { nodes: 7 },
+                AspectTest::Messages { nodes: 9 },
             ],
             reason: "",
         },
@@ -216,7 +216,10 @@ static BULLY_RAFT: Pair = Pair {
         Aspect {
             name: msg!("Recovery Time"),
             words: [msg!("Fast"), msg!("Moderate")],
-            measures: &[Criterion::Recovery { alike: false }, Criterion::Recovery { alike: true }],
+            measures: &[
+                AspectTest::Recovery { alike: false },
+                AspectTest::Recovery { alike: true },
+            ],
             reason: msg!(
                 "A node in Bully waits for the answer of every higher node before it leads, and the crashed leader \
                      never answers. A candidate in Raft leads as soon as it has a majority of the votes. Shorter \

@@ -30,14 +30,14 @@ pub struct Question {
     /// The side that the learner usually has, and the side that the question asks about.
     pub sides: Vec<QuestionSide>,
     /// The measures, each with the way in which the second side differs after [the case](Question::case).
-    pub measures: Vec<(Measure, Option<Change>)>,
+    pub measures: Vec<(Measure, Option<ExpectedChange>)>,
     /// The buttons, actions and waits after which the lab's tests check the measures.
     pub case: &'static str,
 }
 
 /// The way in which a measure differs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum ExpectedChange {
     /// The second side has more.
     More,
     /// The second side has less.
@@ -71,8 +71,8 @@ impl Question {
         let measure = |change| Measure::since_baseline(field.value, lab).map(|it| (it, change));
         match (field.key, field.qualifier) {
             ("side", settings) => self.sides.push(QuestionSide::parse(field.value, settings, lab)?),
-            ("more", "") => self.measures.push(measure(Some(Change::More))?),
-            ("less", "") => self.measures.push(measure(Some(Change::Less))?),
+            ("more", "") => self.measures.push(measure(Some(ExpectedChange::More))?),
+            ("less", "") => self.measures.push(measure(Some(ExpectedChange::Less))?),
             ("also", "") => self.measures.push(measure(None)?),
             ("design", "") => {
                 let lines = field.value.split_once(" | ").zip(self.sides.as_mut_array());

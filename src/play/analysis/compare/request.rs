@@ -27,7 +27,7 @@ use faultline_kit::{Lab, Setup, Variant, VariantKind, catalogue};
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 
-use super::{Kind, Question, Runs, SIDES_MAX, SideSetup, Skipped};
+use super::{ComparisonKind, Question, Runs, SIDES_MAX, SideSetup, Skipped};
 
 /// The query parameters that hold the sides.
 const SIDE_PARAMS: [&str; SIDES_MAX] = ["a", "b", "c", "d"];
@@ -46,9 +46,9 @@ const GLOBAL_PARAMS: [&str; 5] = ["v", "view", "fuzz", "fuzzboard", "fail"];
 
 /// A description of the runs to compare.
 #[derive(Clone, PartialEq)]
-pub struct Request {
+pub struct ComparisonRequest {
     /// How the sides are related.
-    pub kind: Kind,
+    pub kind: ComparisonKind,
     /// The sides, in display order.
     pub parts: Vec<SideSetup>,
     /// The time to open at. Defaults to where the runs diverge.
@@ -73,9 +73,9 @@ pub struct Request {
     pub skipped: Vec<Skipped>,
 }
 
-impl Request {
-    fn new(kind: Kind, parts: Vec<SideSetup>) -> Request {
-        Request {
+impl ComparisonRequest {
+    fn new(kind: ComparisonKind, parts: Vec<SideSetup>) -> ComparisonRequest {
+        ComparisonRequest {
             kind,
             parts,
             at: None,
@@ -92,12 +92,12 @@ impl Request {
     }
 
     /// Returns a request whose sides have names and setups, but no actions.
-    pub(super) fn of_names(setups: &[Setup]) -> Request {
+    pub(super) fn of_names(setups: &[Setup]) -> ComparisonRequest {
         let script =
             |setup: &Setup| Script { setup: setup.clone(), lines: Vec::new(), digest: None };
         let parts = named_parts(setups.iter().map(script).collect());
         let address = (setups[0].lab().id.into(), Vec::new());
-        Request { address, ..Request::new(Kind::Setups, parts) }
+        ComparisonRequest { address, ..ComparisonRequest::new(ComparisonKind::Setups, parts) }
     }
 
     /// Returns the sides with their names in the current language.
@@ -111,7 +111,7 @@ impl Request {
         id: &str,
         query: &[(String, String)],
         labs: &[&'static Lab],
-    ) -> Result<Request, String> {
+    ) -> Result<ComparisonRequest, String> {
         let (opened, arrival) = unseal(query);
         let address = (id.to_string(), query.to_vec());
         let query = &opened[..];
@@ -136,8 +136,8 @@ impl Request {
         if let Some(id) = query_value(query, "question") {
             let session = Session::new(request.parts[0].script.setup.clone())?;
             request.question = Question::all(session.lab()).into_iter().find(|it| it.id == id);
-            if request.kind == Kind::Runs {
-                request.kind = Kind::Setups;
+            if request.kind == ComparisonKind::Runs {
+                request.kind = ComparisonKind::Setups;
             }
         }
         let skipped = query.iter().filter(|(name, _)| name == "skipped").take(SKIPPED_MAX);
@@ -160,7 +160,7 @@ impl Request {
     /// Compares up to [`SIDES_MAX`] of a session's runs: the current run, its parent, and the newest of the remaining
     /// runs. The runs are shown in creation order, and the comparison opens at the earliest fork. Returns `None` if the
     /// session has only one run.
-    pub fn of_runs(session: &mut Session) -> Option<Request> {
+    pub fn of_runs(session: &mut Session) -> Option<ComparisonRequest> {
         let mut tabs = session.runs();
         if tabs.len() < 2 {
             return None;
@@ -204,20 +204,28 @@ impl Request {
             .map(|(part, side)| query_pair(side, part.script.to_string()));
 
         let address = (session.lab().id.to_string(), seal(query.collect()));
-        Some(Request { at, address, ..Request::new(Kind::Runs, parts) })
+        Some(ComparisonRequest {
+            at,
+            address,
+            ..ComparisonRequest::new(ComparisonKind::Runs, parts)
+        })
     }
 
     /// Compares one script under several setups of its lab.
-    pub fn of_setups(script: &Script, setups: &[Setup]) -> Request {
-        Request::of_sides(script, setups, &|setup| Script { setup, digest: None, ..script.clone() })
+    pub fn of_setups(script: &Script, setups: &[Setup]) -> ComparisonRequest {
+        ComparisonRequest::of_sides(script, setups, &|setup| Script {
+            setup,
+            digest: None,
+            ..script.clone()
+        })
     }
 
-    /// Like [`Request::of_setups`], with a function that adapts the script to each setup.
+    /// Like [`ComparisonRequest::of_setups`], with a function that adapts the script to each setup.
     pub(super) fn of_sides(
         script: &Script,
         setups: &[Setup],
         adapt: &dyn Fn(Setup) -> Script,
-    ) -> Request {
+    ) -> ComparisonRequest {
         let mut query = vec![query_pair("script", script.to_string())];
         let sides = setups.iter().zip(SIDE_PARAMS);
         query.extend(
@@ -238,7 +246,7 @@ impl Request {
         }
 
         let address = (script.setup.lab().id.to_string(), seal(query));
-        Request { address, ..Request::new(Kind::Setups, parts) }
+        ComparisonRequest { address, ..ComparisonRequest::new(ComparisonKind::Setups, parts) }
     }
 }
 
@@ -325,7 +333,10 @@ fn query_pair(name: &str, value: String) -> (String, String) {
 
 // ---- one lab ----
 
-fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Request, String> {
+fn parse_lab_request(
+    lab: &'static Lab,
+    query: &[(String, String)],
+) -> Result<ComparisonRequest, String> {
     let mut sides: Vec<&str> =
         SIDE_PARAMS.iter().filter_map(|side| query_value(query, side)).collect();
     if query_value(query, SIDE_PARAMS[0]).is_none() && !sides.is_empty() {
@@ -344,7 +355,7 @@ fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Re
 
     if let Some(words) = query_value(query, "versus") {
         let is_other = !notices.is_empty();
-        return Ok(Request { notices, is_other, ..request_versus(&script, words)? });
+        return Ok(ComparisonRequest { notices, is_other, ..request_versus(&script, words)? });
     }
 
     let mut setups: Vec<Setup> = Vec::new();
@@ -357,11 +368,11 @@ fn parse_lab_request(lab: &'static Lab, query: &[(String, String)]) -> Result<Re
 
     add_default_setups(lab, &script.setup, &mut setups);
     let is_other = !notices.is_empty();
-    Ok(Request { notices, is_other, ..Request::of_setups(&script, &setups) })
+    Ok(ComparisonRequest { notices, is_other, ..ComparisonRequest::of_setups(&script, &setups) })
 }
 
 /// Plays a script to its end, and compares that run with other settings.
-fn request_versus(script: &Script, words: &str) -> Result<Request, String> {
+fn request_versus(script: &Script, words: &str) -> Result<ComparisonRequest, String> {
     let mut session = Session::play_script(script).map_err(|why| why.to_string())?;
     if session.follow_script(REPLAY_MAX).halt == Halt::Busy {
         return Err(tr!(
@@ -374,11 +385,14 @@ fn request_versus(script: &Script, words: &str) -> Result<Request, String> {
     if wanted == session.setup_now() {
         return Err(tr!("`versus` must change a setting, as in `versus=\"seed=2\"`").into());
     }
-    Ok(Request { playheads: Vec::new(), ..Request::of_change(&session, &wanted)? })
+    Ok(ComparisonRequest {
+        playheads: Vec::new(),
+        ..ComparisonRequest::of_change(&session, &wanted)?
+    })
 }
 
 /// Builds a request from one complete script per side.
-fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, String> {
+fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<ComparisonRequest, String> {
     let mut parts = Vec::new();
     for (index, text) in sides.iter().enumerate() {
         let name = RunId(index as u32).name();
@@ -387,9 +401,12 @@ fn request_from_scripts(lab: &'static Lab, sides: &[&str]) -> Result<Request, St
     }
 
     if parts.iter().all(|part| part.script.setup == parts[0].script.setup) {
-        return Ok(Request::new(Kind::Runs, parts));
+        return Ok(ComparisonRequest::new(ComparisonKind::Runs, parts));
     }
-    Ok(Request::new(Kind::Setups, named_parts(parts.into_iter().map(|it| it.script).collect())))
+    Ok(ComparisonRequest::new(
+        ComparisonKind::Setups,
+        named_parts(parts.into_iter().map(|it| it.script).collect()),
+    ))
 }
 
 /// Names each script by its lab if the labs differ, and otherwise by what distinguishes its setup.
@@ -553,7 +570,7 @@ fn parse_pair_request(
     pair: &'static Pair,
     query: &[(String, String)],
     labs: &[&'static Lab],
-) -> Result<Request, String> {
+) -> Result<ComparisonRequest, String> {
     let mut notices = Vec::new();
     let wanted = query_value(query, "story");
     if let Some(id) = wanted.filter(|id| pair.story(id).is_none()) {
@@ -592,7 +609,12 @@ fn parse_pair_request(
 
     let has_scripts = query_value(query, "question").is_some();
     let story = (own.is_none() && !has_scripts).then_some(story.id);
-    Ok(Request { story, notices, is_other, ..Request::new(Kind::Labs(pair), named_parts(scripts)) })
+    Ok(ComparisonRequest {
+        story,
+        notices,
+        is_other,
+        ..ComparisonRequest::new(ComparisonKind::Labs(pair), named_parts(scripts))
+    })
 }
 
 /// Parses script lines for a setup. Lines that are invalid in its lab are skipped, with a notice for each.

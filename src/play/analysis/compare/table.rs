@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::compare::pairs::{Aspect, Criterion, Pair};
+use crate::analysis::compare::pairs::{Aspect, AspectTest, Pair};
 use crate::explain::names::words::format_span;
 use crate::script::{Action, read_with};
 use crate::{Limits, Problem, ProblemKind, Script, watch_script};
@@ -153,7 +153,7 @@ impl Sweep {
     /// Returns an explanation if the measurements contradict the course: the course calls the first lab faster, but
     /// that lab recovered more slowly. Returns `None` until all runs are complete.
     fn describe_contradiction(&self, aspect: &Aspect) -> Option<String> {
-        let usual = Criterion::Recovery { alike: false };
+        let usual = AspectTest::Recovery { alike: false };
         if !aspect.measures.contains(&usual) || self.observations.len() < self.planned_runs.len() {
             return None;
         }
@@ -182,7 +182,7 @@ impl Sweep {
     /// Returns the completed runs of one lab that `measure` uses.
     fn runs_for(
         &self,
-        measure: Criterion,
+        measure: AspectTest,
         lab: usize,
     ) -> impl Iterator<Item = (&PlannedRun, &RunObservation)> {
         let wanted = experiment_for(measure);
@@ -191,7 +191,7 @@ impl Sweep {
         all.filter(move |(job, _)| job.lab_index == lab && fits(job))
     }
 
-    fn summarize_measure(&self, measure: Criterion) -> Measured {
+    fn summarize_measure(&self, measure: AspectTest) -> Measured {
         let mut figures = [String::new(), String::new()];
         let mut runs = [Vec::new(), Vec::new()];
         for lab in 0..2 {
@@ -216,7 +216,7 @@ impl Sweep {
 
     fn format_summary(
         &self,
-        measure: Criterion,
+        measure: AspectTest,
         lab: usize,
         runs: &[(&PlannedRun, &RunObservation)],
     ) -> String {
@@ -226,7 +226,7 @@ impl Sweep {
         };
 
         match measure {
-            Criterion::Machinery => {
+            AspectTest::Machinery => {
                 let rules: BTreeSet<&str> =
                     probes().flat_map(|p| p.fired_rules.iter().copied()).collect();
                 let kinds: BTreeSet<&str> =
@@ -237,19 +237,19 @@ impl Sweep {
                     kinds = kinds.len()
                 )
             }
-            Criterion::CrashesBorne => {
+            AspectTest::CrashesBorne => {
                 let least =
                     probes().map(|observation| observation.expectations_met).min().unwrap_or(0);
                 tr!("{least} of 5")
             }
-            Criterion::LeadersInCuts => {
+            AspectTest::LeadersInCuts => {
                 tr!(
                     "two leaders in {count} of {runs}",
                     count = count(&|observation| observation.leaders > 1),
                     runs = runs.len()
                 )
             }
-            Criterion::WritesLost => match self.pair.writes[lab] {
+            AspectTest::WritesLost => match self.pair.writes[lab] {
                 None => tr!("not applicable: no writes").to_string(),
                 Some(durability_invariants) => {
                     let lost = count(&|observation| {
@@ -261,11 +261,11 @@ impl Sweep {
                     tr!("in {lost} of {runs}", runs = runs.len())
                 }
             },
-            Criterion::Messages { .. } => median_and_range(
+            AspectTest::Messages { .. } => median_and_range(
                 probes().map(|observation| observation.messages).collect(),
                 |messages| messages.to_string(),
             ),
-            Criterion::Recovery { .. } => {
+            AspectTest::Recovery { .. } => {
                 let times: Vec<u64> = probes()
                     .filter_map(|observation| observation.recovery_time)
                     .map(Span::us)
@@ -279,82 +279,82 @@ impl Sweep {
 }
 
 /// Returns the experiment that a measure uses, or `None` if the measure uses all experiments.
-fn experiment_for(measure: Criterion) -> Option<Experiment> {
+fn experiment_for(measure: AspectTest) -> Option<Experiment> {
     match measure {
-        Criterion::Machinery => None,
-        Criterion::CrashesBorne => Some(Experiment::CascadingCrashes),
-        Criterion::LeadersInCuts | Criterion::WritesLost => Some(Experiment::Partition),
-        Criterion::Messages { nodes } => {
+        AspectTest::Machinery => None,
+        AspectTest::CrashesBorne => Some(Experiment::CascadingCrashes),
+        AspectTest::LeadersInCuts | AspectTest::WritesLost => Some(Experiment::Partition),
+        AspectTest::Messages { nodes } => {
             Some(Experiment::LeaderCrash { nodes, same_timeouts: false })
         }
-        Criterion::Recovery { alike } => {
+        AspectTest::Recovery { alike } => {
             Some(Experiment::LeaderCrash { nodes: 5, same_timeouts: alike })
         }
     }
 }
 
-fn describe_measure(measure: Criterion) -> String {
+fn describe_measure(measure: AspectTest) -> String {
     let seeds = CRASH_EXPERIMENT_SEEDS.count();
     match measure {
-        Criterion::Machinery => {
+        AspectTest::Machinery => {
             tr!("The number of rules that fired, and of kinds of message between nodes, in all runs of this \
              table.")
                 .to_string()
         }
-        Criterion::CrashesBorne => {
+        AspectTest::CrashesBorne => {
             tr!("Crashes tolerated: five nodes crash one after another. After how many crashes do the rest still \
              agree within 4 s?")
                 .to_string()
         }
-        Criterion::LeadersInCuts => {
+        AspectTest::LeadersInCuts => {
             tr!("All ten ways to cut off two of five nodes, checked after 4 s.").to_string()
         }
-        Criterion::WritesLost => {
+        AspectTest::WritesLost => {
             tr!("Acknowledged writes lost in those cuts, as detected by the invariants.").to_string()
         }
-        Criterion::Messages { nodes } => tr!(
+        AspectTest::Messages { nodes } => tr!(
             "Messages from the leader's crash to the next agreement, {nodes} nodes: the median \
              of {seeds} seeds, and the range."
         ),
-        Criterion::Recovery { alike: false } => tr!(
+        AspectTest::Recovery { alike: false } => tr!(
             "Time from the leader's crash to the next agreement, five nodes, each lab's default timeouts: \
              the median of {seeds} seeds, and the range."
         ),
-        Criterion::Recovery { alike: true } => tr!(
+        AspectTest::Recovery { alike: true } => tr!(
             "The same, when followers of both wait 150 to 300 ms for a heartbeat that comes every \
              50 ms: the median of {seeds} seeds, and the range."
         ),
     }
 }
 
-fn format_result(measure: Criterion, observation: &RunObservation) -> String {
+fn format_result(measure: AspectTest, observation: &RunObservation) -> String {
     match measure {
-        Criterion::Machinery => {
+        AspectTest::Machinery => {
             tr!(
                 "{rules} rules, {kinds} kinds",
                 rules = observation.fired_rules.len(),
                 kinds = observation.message_kinds.len()
             )
         }
-        Criterion::CrashesBorne => {
+        AspectTest::CrashesBorne => {
             let count = observation.expectations_met;
             trn!(count, "{count} crash", "{count} crashes")
         }
-        Criterion::LeadersInCuts => {
+        AspectTest::LeadersInCuts => {
             let count = observation.leaders;
             trn!(count, "{count} leader", "{count} leaders")
         }
-        Criterion::WritesLost if observation.violations.is_empty() => {
+        AspectTest::WritesLost if observation.violations.is_empty() => {
             tr!("all invariants hold").to_string()
         }
-        Criterion::WritesLost => {
+        AspectTest::WritesLost => {
             tr!("broken: {invariants}", invariants = observation.violations.join(", "))
         }
-        Criterion::Messages { .. } => {
+        AspectTest::Messages { .. } => {
             let count = observation.messages;
             trn!(count, "{count} message", "{count} messages")
         }
-        Criterion::Recovery { .. } => {
+        AspectTest::Recovery { .. } => {
             observation.recovery_time.map_or(tr!("never").to_string(), format_span)
         }
     }

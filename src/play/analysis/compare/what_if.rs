@@ -6,7 +6,7 @@ use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Time, tr, trn};
 
 use super::pairs::PAIRS;
-use super::{Kind, Question, Request, Runs, Side};
+use super::{ComparisonKind, ComparisonRequest, Question, Runs, Side};
 use crate::Session;
 use crate::explain::names::labels::action_label;
 use crate::script::choose;
@@ -46,11 +46,12 @@ impl Rehearsal {
     }
 }
 
-impl Request {
+impl ComparisonRequest {
     /// Compares a session's run with whatever `wanted` changes in its [current settings](Session::setup_now).
-    pub fn of_change(session: &Session, wanted: &Setup) -> Result<Request, String> {
+    pub fn of_change(session: &Session, wanted: &Setup) -> Result<ComparisonRequest, String> {
         let (setup, changed) = session.setup_for(wanted)?;
-        let mut request = Request::of_replay(session, [session.setup().clone(), setup], &changed);
+        let mut request =
+            ComparisonRequest::of_replay(session, [session.setup().clone(), setup], &changed);
 
         // A change that one of the lab's questions asks about has that question's names and measures.
         let is_asked = |question: &Question| {
@@ -68,7 +69,7 @@ impl Request {
         session: &Session,
         question: &Question,
         lab: &'static Lab,
-    ) -> Result<Request, String> {
+    ) -> Result<ComparisonRequest, String> {
         let [asked, own] = question.asked_and_own(session);
         let pair = PAIRS.iter().find(|it| it.labs.contains(&lab.id) && it.labs.contains(&own.lab));
 
@@ -77,14 +78,14 @@ impl Request {
             Some(pair) => {
                 let first = own.applied_to(session.setup())?;
                 let second = asked.applied_to(&carried_over(&first, lab))?;
-                let mut request = Request::of_replay(session, [first, second], &[]);
-                request.kind = Kind::Labs(pair);
+                let mut request = ComparisonRequest::of_replay(session, [first, second], &[]);
+                request.kind = ComparisonKind::Labs(pair);
                 request.address.0 = pair.id.into();
                 request
             }
             None => {
                 let setups = [session.setup().clone(), asked.applied_to(session.setup())?];
-                Request::of_replay(session, setups, &asked.names())
+                ComparisonRequest::of_replay(session, setups, &asked.names())
             }
         };
         request.question = Some(question.clone());
@@ -92,7 +93,7 @@ impl Request {
     }
 
     /// Repeats a session's actions with two setups. The second does not get those that set a `changed` parameter.
-    fn of_replay(session: &Session, setups: [Setup; 2], changed: &[&str]) -> Request {
+    fn of_replay(session: &Session, setups: [Setup; 2], changed: &[&str]) -> ComparisonRequest {
         let source = session.completed();
         let script = source.script_until(source.end().1);
         let actions = PastActions::of(&source);
@@ -101,13 +102,13 @@ impl Request {
         let is_own_run = setups[0] == script.setup;
         replays.extend((!is_own_run).then_some((0, actions)));
 
-        let mut request = Request::of_names(&setups);
+        let mut request = ComparisonRequest::of_names(&setups);
         if is_own_run {
             request.parts[0].script = script;
             request.playheads = vec![Playhead::of(session)];
             request.known_run = Some(KnownRun::new(source));
         }
-        Request { replays, at: Some(session.clock()), ..request }
+        ComparisonRequest { replays, at: Some(session.clock()), ..request }
     }
 }
 

@@ -23,7 +23,7 @@ mod pacer;
 use std::rc::Rc;
 
 use faultline_kit::condition::Facts;
-use faultline_kit::headline::{Entry, Harm, HeadlineFile, Sentence};
+use faultline_kit::headline::{Entry, HarmWording, HeadlineFile, Sentence};
 use faultline_kit::{Lab, Run};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::Priority;
@@ -276,7 +276,7 @@ fn true_claims(
     let service = reworded_without_requests(service, scene);
     let completed = |entry: &Entry, claim: &Claim| {
         let mut headline = say(entry, claim);
-        if service.priority > Priority::Calm && entry.harm != Some(Harm::Stated) {
+        if service.priority > Priority::Calm && entry.harm != Some(HarmWording::Stated) {
             headline.sentence.text = join_sentences(&[headline.claim(), service.claim()]);
             headline.added.push(service.id);
         }

@@ -12,7 +12,7 @@ use super::INTERVAL;
 use super::firings::{Firing, Firings};
 use super::news::News;
 use super::requests::OpenRequests;
-use crate::{Mark, MarkKind, Session};
+use crate::{MarkKind, Session, StepMark};
 
 /// The time before a repair whose decisions belong to the outage.
 pub(super) const OUTAGE_MEMORY: Span = Span::from_secs(1);
@@ -28,7 +28,7 @@ pub(crate) fn sentence_lines(lab: &Lab) -> Vec<SentenceLine<'static>> {
 /// A step that has just been played.
 pub(super) struct Event {
     pub step: StepIndex,
-    pub mark: Mark,
+    pub mark: StepMark,
     /// The command that the step has applied, if any.
     pub command: Option<Rc<str>>,
     pub decisions: Vec<Decision>,

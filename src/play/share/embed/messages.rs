@@ -1,6 +1,6 @@
 //! The `postMessage` protocol between an embedded page and its host.
 //!
-//! Every message is an object `{ns: "faultline", v: 1, id, type, …}`. The host sends [`Request`]s, and the page replies
+//! Every message is an object `{ns: "faultline", v: 1, id, type, …}`. The host sends [`FrameRequest`]s, and the page replies
 //! with a [`Notice`] that has the same `id`. The page sends [`Public`] messages unprompted. A request that is malformed
 //! or arrives before `hello` gets an `error` reply with the cause, and has no other effect. An `xapi` statement has a
 //! verb, an object and a result. The host must add the actor, and the page sends statements only to the host.
@@ -24,7 +24,7 @@ pub const LENGTH_MAX: usize = 1 << 20;
 /// A request from the host.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(tag = "type", rename_all = "camelCase")]
-pub enum Request {
+pub enum FrameRequest {
     /// The handshake. From then on, the page accepts requests from the sender's origin.
     Hello,
     /// Starts playback.
@@ -101,7 +101,7 @@ pub struct HostRequest {
     /// The id to echo in the reply. Empty if the host sent none.
     pub id: String,
     /// The requested operation.
-    pub request: Request,
+    pub request: FrameRequest,
 }
 
 /// The reason why a message could not be parsed.
@@ -413,7 +413,7 @@ pub fn statement(verb: Verb, object: &str, name: &str, grade: Option<Grade>) -> 
 mod tests {
     use super::*;
 
-    fn parse_request(body: &str) -> Result<Request, String> {
+    fn parse_request(body: &str) -> Result<FrameRequest, String> {
         let text = format!(r#"{{"ns":"faultline","v":1,"id":"7",{body}}}"#);
         match HostRequest::read(&text) {
             Ok(parsed) => {
@@ -431,15 +431,18 @@ mod tests {
     #[test]
     fn requests_are_parsed_from_json() {
         for (body, request) in [
-            (r#""type":"hello""#, Request::Hello),
-            (r#""type":"seek","t":1250"#, Request::Seek { t: Some(1250.0), step: None }),
-            (r#""type":"seek","step":54"#, Request::Seek { t: None, step: Some(54) }),
-            (r#""type":"inject","act":"crash n1""#, Request::Inject { act: "crash n1".into() }),
-            (r#""type":"getState""#, Request::GetState),
-            (r#""type":"setState","state":"x""#, Request::SetState { state: "x".into() }),
+            (r#""type":"hello""#, FrameRequest::Hello),
+            (r#""type":"seek","t":1250"#, FrameRequest::Seek { t: Some(1250.0), step: None }),
+            (r#""type":"seek","step":54"#, FrameRequest::Seek { t: None, step: Some(54) }),
+            (
+                r#""type":"inject","act":"crash n1""#,
+                FrameRequest::Inject { act: "crash n1".into() },
+            ),
+            (r#""type":"getState""#, FrameRequest::GetState),
+            (r#""type":"setState","state":"x""#, FrameRequest::SetState { state: "x".into() }),
             (
                 r#""type":"subscribe","to":["event","stage"]"#,
-                Request::Subscribe { to: vec![Topic::Event, Topic::Stage] },
+                FrameRequest::Subscribe { to: vec![Topic::Event, Topic::Stage] },
             ),
         ] {
             assert_eq!(parse_request(body), Ok(request), "{body}");

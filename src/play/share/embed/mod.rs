@@ -11,6 +11,6 @@ pub mod options;
 pub mod snippets;
 
 pub use goals::goals;
-pub use messages::{Notice, Public, Request};
+pub use messages::{FrameRequest, Notice, Public};
 pub use options::{Embed, Keys, Motion, ParsedOptions, Theme, Ui};
 pub use snippets::{Frame, SNIPPETS, Snippet};

@@ -111,7 +111,7 @@ pub const SPEEDS: RangeInclusive<Span> = Span(100)..=Span(60_000_000);
 
 /// The result of parsing a link.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Reading {
+pub struct ParsedLink {
     /// The valid parts of the link.
     pub link: Link,
     /// One message per invalid part. An invalid part keeps its default value.
@@ -311,15 +311,15 @@ impl Link {
     }
 
     /// Parses the query of a link to `lab`. Compressed parameters must be [unpacked](unpack) first.
-    pub fn read(lab: &'static Lab, query: &[(String, String)]) -> Reading {
+    pub fn read(lab: &'static Lab, query: &[(String, String)]) -> ParsedLink {
         Link::read_by(Reader { acts: read_actions, script: read_with }, lab, query)
     }
 
     /// Like [`Link::read`], with the given parsers. Each parser is called only if the query contains the parameter that
     /// needs it.
-    pub fn read_by(reader: Reader, lab: &'static Lab, query: &[(String, String)]) -> Reading {
+    pub fn read_by(reader: Reader, lab: &'static Lab, query: &[(String, String)]) -> ParsedLink {
         let (query, arrival) = unseal(query);
-        let mut reading = Reading { link: Link::new(Setup::new(lab, 1)), notices: Vec::new() };
+        let mut reading = ParsedLink { link: Link::new(Setup::new(lab, 1)), notices: Vec::new() };
         reading.notices.extend(match arrival {
             Arrival::Whole | Arrival::Edited => None,
             Arrival::Unplaced => Some(translate(POSITION_LOST_NOTICE).to_string()),
@@ -342,10 +342,10 @@ impl Link {
     }
 }
 
-impl Reading {
+impl ParsedLink {
     /// Makes the setup valid by dropping values that conflict with each other, and adds a notice for each dropped
     /// value. The other values, the seed and the actions are kept.
-    pub fn startable(mut self) -> Reading {
+    pub fn startable(mut self) -> ParsedLink {
         let Link { setup, digest, .. } = &mut self.link;
         if setup.start().is_ok() {
             return self;

@@ -1,7 +1,7 @@
 //! A figure's side of the host protocol.
 
 use faultline_controller::HostMessage;
-use faultline_play::share::embed::messages::{HostRequest, Notice, Request, RequestError};
+use faultline_play::share::embed::messages::{FrameRequest, HostRequest, Notice, RequestError};
 
 use super::FigurePage;
 use crate::browser;
@@ -25,23 +25,23 @@ impl FigurePage {
         reply(&answer.write(&id), &message.origin);
     }
 
-    fn handle_request(&mut self, request: Request, origin: &str) -> Result<(), String> {
+    fn handle_request(&mut self, request: FrameRequest, origin: &str) -> Result<(), String> {
         match request {
-            Request::Hello => self.channel.set_host_origin(origin),
+            FrameRequest::Hello => self.channel.set_host_origin(origin),
             _ if !self.channel.has_host() => return Err(HELLO_FIRST.into()),
-            Request::Play => self.set_playing(true),
-            Request::Pause => self.set_playing(false),
-            Request::Reset => self.reset(),
-            Request::Inject { act } => self.act(&act)?,
-            Request::Seek { t, .. } => {
+            FrameRequest::Play => self.set_playing(true),
+            FrameRequest::Pause => self.set_playing(false),
+            FrameRequest::Reset => self.reset(),
+            FrameRequest::Inject { act } => self.act(&act)?,
+            FrameRequest::Seek { t, .. } => {
                 let time = t.and_then(time_from_ms);
                 self.figure.seek(time.ok_or("in a figure, `seek` takes `t` in milliseconds")?);
                 self.is_playing &= self.figure.is_looping || !self.figure.has_ended();
             }
-            Request::SetTheme { theme } => Theme::from_id(&theme)
+            FrameRequest::SetTheme { theme } => Theme::from_id(&theme)
                 .ok_or_else(|| format!("there is no theme `{theme}`"))?
                 .apply(),
-            Request::Focus => _ = browser::focus(".figure-play"),
+            FrameRequest::Focus => _ = browser::focus(".figure-play"),
             _ => return Err("a small figure does not support this request: use `ui=min`".into()),
         }
         Ok(())

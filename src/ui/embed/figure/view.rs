@@ -2,7 +2,7 @@
 
 use yew::prelude::{AttrValue, Context, Html, InputEvent, MouseEvent, classes, html};
 
-use faultline_course::figure::{Chart, Slider};
+use faultline_course::figure::{FigureChart, Slider};
 use faultline_course::lesson::Button;
 use faultline_diagrams::logs::{COLUMNS_MAX, Cell, Logs, Row, ServerState, column_label};
 use faultline_kit::words::capitalized;
@@ -249,7 +249,7 @@ fn render_logs(logs: &Logs) -> Html {
     }
 }
 
-fn render_chart(chart: &Chart) -> Html {
+fn render_chart(chart: &FigureChart) -> Html {
     let from = chart.points.first().map_or(Time::ZERO, |(time, _)| *time);
     let position = |&(time, value): &(Time, u64)| {
         let across = time.since(from).us() as f64 / chart.window.us() as f64;

@@ -4,8 +4,8 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use faultline_course::course::Item;
-use faultline_course::lesson::{Outcome, QuestionView};
-use faultline_course::practice::{Book, Question, Wording};
+use faultline_course::lesson::{QuestionResult, QuestionView};
+use faultline_course::practice::{Book, PracticeQuestion, Wording};
 use faultline_play::explain::narrate::capitalized_unless_name;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
@@ -50,7 +50,7 @@ pub fn class_question(state: &Practice) -> Option<QuestionView> {
     let question = state.question()?;
     let choices = &state.wording.as_ref()?.choices;
     let chosen = state.player.chosen(state.player.position());
-    let outcome = chosen.map(|it| Outcome {
+    let outcome = chosen.map(|it| QuestionResult {
         is_right: it == question.answer,
         said: choices.get(it).cloned().unwrap_or_default(),
         so: choices[question.answer].clone(),
@@ -88,7 +88,7 @@ fn next_button(link: &Link) -> Html {
     }
 }
 
-fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
+fn render_choices(state: &Practice, question: &PracticeQuestion, link: &Link) -> Html {
     let book = question.script.setup.lab().rulebook().rules;
     let rules =
         question.decision.rules.iter().filter_map(|name| book.iter().find(|it| it.name == *name));
@@ -139,11 +139,12 @@ fn render_choices(state: &Practice, question: &Question, link: &Link) -> Html {
 
 fn render_answer(
     state: &Practice,
-    question: &Question,
+    question: &PracticeQuestion,
     Wording { rule, because, .. }: &Wording,
     link: &Link,
 ) -> Html {
-    let Some(Outcome { is_right, said, so, .. }) = class_question(state).and_then(|it| it.outcome)
+    let Some(QuestionResult { is_right, said, so, .. }) =
+        class_question(state).and_then(|it| it.outcome)
     else {
         return html! {};
     };

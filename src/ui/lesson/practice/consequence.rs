@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use faultline_controller::{Environment, Host, HostOptions, Sender};
 use faultline_course::lesson::{Listed, Spotlight};
-use faultline_course::practice::{Harm, Question, VisibleHarm};
+use faultline_course::practice::{BugEffect, PracticeQuestion, VisibleHarm};
 use faultline_kit::words::capitalized;
 use faultline_play::Session;
-use faultline_play::analysis::compare::{Kind, Request};
+use faultline_play::analysis::compare::{ComparisonKind, ComparisonRequest};
 use faultline_sim::language::translate;
 use faultline_sim::{Time, tr};
 
@@ -24,7 +24,7 @@ use crate::widgets::Icon;
 #[derive(Clone, Properties, PartialEq)]
 pub struct ConsequenceProps {
     pub page: LessonProps,
-    pub question: Question,
+    pub question: PracticeQuestion,
     pub end: Time,
     /// Whether the run with the mistake plays too.
     pub shows_mistake: bool,
@@ -49,7 +49,7 @@ pub fn Consequence(props: &ConsequenceProps) -> Html {
 
     let host = Some(HostRef(replay.clone()));
     let LessonProps { lab, settings, set_settings, .. } = props.page.clone();
-    let Question { script, mistake, step, time, .. } = &props.question;
+    let PracticeQuestion { script, mistake, step, time, .. } = &props.question;
     if replay.harm.is_none() {
         let query = vec![("script".into(), script.to_string()), ("at".into(), step.to_string())];
         return player::render_lab(
@@ -61,8 +61,11 @@ pub fn Consequence(props: &ConsequenceProps) -> Html {
     }
 
     let setups = [mistake.seeded_into(script).setup, script.setup.clone()];
-    let mut request =
-        Request { kind: Kind::Runs, at: Some(*time), ..Request::of_setups(script, &setups) };
+    let mut request = ComparisonRequest {
+        kind: ComparisonKind::Runs,
+        at: Some(*time),
+        ..ComparisonRequest::of_setups(script, &setups)
+    };
     request.parts.iter_mut().zip(props.names()).for_each(|(part, name)| part.name = name.into());
 
     let request = OpenRequest::Comparison(Box::new(request));
@@ -142,7 +145,7 @@ impl PageHost for Replay {
 
         let (condition, harm) = translate(mistake.harm).trim_end_matches('*').split_once('*')?;
         let verdicts = match visible.harm {
-            Harm::Worse { with, without } => [with, without].map(|value| {
+            BugEffect::Worse { with, without } => [with, without].map(|value| {
                 tr!("{label}: {value}", label = capitalized(translate(mistake.measure)))
             }),
             _ => [capitalized(harm), translate(mistake.otherwise).into()],

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use faultline_course::practice::{Question, Wording};
+use faultline_course::practice::{PracticeQuestion, Wording};
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
@@ -13,7 +13,11 @@ use crate::widgets::menu::Menu;
 use crate::widgets::{Icon, render_logo_link};
 
 /// Renders the top bar and, until the round has ended, what the node knows. No player exists yet that could reveal more.
-pub fn render(page: &LessonProps, shown: Option<(&Question, &Wording)>, menu: Html) -> Html {
+pub fn render(
+    page: &LessonProps,
+    shown: Option<(&PracticeQuestion, &Wording)>,
+    menu: Html,
+) -> Html {
     let lab = page.lab;
     let label = html! {
         <><b>{ tr!("Be the node") }</b>{ " " }<span>{ translate(lab.title) }</span>{ Icon::Down.html() }</>
@@ -39,7 +43,10 @@ pub fn render(page: &LessonProps, shown: Option<(&Question, &Wording)>, menu: Ht
     }
 }
 
-fn render_facts(question: &Question, Wording { facts, kind, others, say, .. }: &Wording) -> Html {
+fn render_facts(
+    question: &PracticeQuestion,
+    Wording { facts, kind, others, say, .. }: &Wording,
+) -> Html {
     let lab = question.script.setup.lab();
     let node = lab.node_in_sentence(facts.me);
     let fields = |fields: &[(&'static str, String)]| {

@@ -14,7 +14,9 @@ use yew::prelude::*;
 use faultline_controller::Shared;
 use faultline_course::course::Item;
 use faultline_course::lesson::{Lesson, RoundPlayer};
-use faultline_course::practice::{Book, MISTAKES_MAX, Mistake, Question, Round, Wording, line_of};
+use faultline_course::practice::{
+    Book, MISTAKES_MAX, Mistake, PracticeQuestion, Round, Wording, line_of,
+};
 use faultline_kit::Lab;
 use faultline_sim::tr;
 
@@ -305,7 +307,7 @@ impl Component for Practice {
 }
 
 impl Practice {
-    fn question(&self) -> Option<&Question> {
+    fn question(&self) -> Option<&PracticeQuestion> {
         self.player.turns().get(self.player.position()).map(|it| &it.question)
     }
 

@@ -2,7 +2,7 @@
 
 use yew::prelude::{Callback, Html, html};
 
-use faultline_course::lesson::{Choice, Lesson, Offers, Prompt, Question};
+use faultline_course::lesson::{Choice, Lesson, LessonQuestion, Offers, Prompt};
 use faultline_course::outage::{Dashboard, Outage, translate_text};
 use faultline_sim::language::join_sentences;
 use faultline_sim::{tr, trn};
@@ -15,9 +15,9 @@ use crate::widgets::{render_dialog, render_prose};
 
 /// Returns the question about the outage's root cause, and its choices in the order in which the lesson file lists
 /// them.
-pub fn root_cause_question(lesson: &Lesson) -> (&Question, &[Choice]) {
+pub fn root_cause_question(lesson: &Lesson) -> (&LessonQuestion, &[Choice]) {
     let question = lesson.cards.iter().find_map(|card| match &card.prompt {
-        Prompt::Ask(question @ Question { offers: Offers::Choices(choices), .. }) => {
+        Prompt::Ask(question @ LessonQuestion { offers: Offers::Choices(choices), .. }) => {
             Some((question, &choices[..]))
         }
         _ => None,

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use faultline_course::lesson::{self, Listed};
 use faultline_course::outage::Sliced;
 use faultline_course::outage::incident::{DESIGNS, Incident, Level, built_in_design, generate};
-use faultline_course::store::Key;
+use faultline_course::store::StoreKey;
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Setup};
 use faultline_sim::language::translate;
@@ -231,8 +231,8 @@ fn open_outage(text: &str, lab: &'static Lab) -> Result<&'static Listed, String>
 }
 
 /// The key of the route of the outage that was edited last. Its edits are a draft of the text that the route generates.
-fn last_outage_key() -> Key {
-    Key::last_setup("outage")
+fn last_outage_key() -> StoreKey {
+    StoreKey::last_setup("outage")
 }
 
 /// Remembers the open outage while it has edits.

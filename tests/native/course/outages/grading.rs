@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline::labs::ALL;
 use faultline_course::lesson::submission::{
-    CardWork, Key, LessonRef, Replay, TaskWork, Work, write,
+    CardWork, LessonKey, LessonRef, Replay, TaskWork, Work, write,
 };
 use faultline_course::lesson::{read, without_solutions};
 use faultline_grading::{Grading, Row};
@@ -13,7 +13,7 @@ use super::{FIXING_ACTION, example_text, parse_outage, play_shift};
 
 /// Returns the submission of a learner who opens `text`, follows a plan and names a cause.
 fn write_submission(text: &str, plan: &str, cause: usize, was_shown: bool) -> String {
-    let key = Rc::new(Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
+    let key = Rc::new(LessonKey::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
     let tried = TaskWork::from_shift(&play_shift(&parse_outage(text), plan), was_shown);
     let work = Work::from([(0, CardWork::Tried(tried)), (1, CardWork::Answered(cause))]);
     let score = Replay::new(key.clone(), work.clone()).finish().unwrap();

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use faultline::labs::ALL;
-use faultline_course::lesson::submission::{CardWork, Key, LessonRef, Replay, TaskWork, Work};
+use faultline_course::lesson::submission::{
+    CardWork, LessonKey, LessonRef, Replay, TaskWork, Work,
+};
 use faultline_course::lesson::{read, text_of};
 use faultline_course::outage::{
     ActionEffect, OnCallShift, ShiftEnd, Strategy, post_mortem, review_actions,
@@ -14,7 +16,7 @@ use super::{documented_text, parse_outage, play_shift, shift_at_alert};
 
 /// Returns the points of a shift, out of five, before the cause is named.
 pub fn points(text: &str, shift: &OnCallShift, was_shown: bool) -> u64 {
-    let key = Rc::new(Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
+    let key = Rc::new(LessonKey::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
     let mut replay = Replay::new(
         key,
         Work::from([(0, CardWork::Tried(TaskWork::from_shift(shift, was_shown)))]),
@@ -106,7 +108,7 @@ fn the_post_mortem_keeps_an_authors_text_as_text() {
 #[test]
 fn an_outage_is_solved_by_restoring_the_service_and_naming_the_cause_even_over_par() {
     let text = documented_text();
-    let key = Rc::new(Key::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
+    let key = Rc::new(LessonKey::new(LessonRef::new(None, text), read(text, ALL).unwrap()));
     let result = |(plan, choice)| {
         let tried = TaskWork::from_shift(&play_shift(&parse_outage(text), plan), false);
         let work = Work::from([(0, CardWork::Tried(tried)), (1, CardWork::Answered(choice))]);

@@ -7,8 +7,10 @@ use std::rc::Rc;
 
 use faultline::labs::{ALL, find};
 use faultline_course::lesson;
-use faultline_course::lesson::submission::{self, CardWork, Key, LessonRef, Replay, Work};
-use faultline_course::practice::{Book, Harm, LABS, Question, Request, Round, asking_order};
+use faultline_course::lesson::submission::{self, CardWork, LessonKey, LessonRef, Replay, Work};
+use faultline_course::practice::{
+    Book, BugEffect, LABS, PracticeLine, PracticeQuestion, Round, asking_order,
+};
 use faultline_grading::Grading;
 use faultline_play::{Limits, Script, Session, run_script};
 use faultline_sim::{NodeId, Time};
@@ -21,7 +23,7 @@ fn round(line: &str, number: u64) -> Round {
     Round::read(line, ALL, Some(number)).unwrap_or_else(|why| panic!("{line}, {number}: {why}"))
 }
 
-fn assert_harm(question: &Question, harm: Harm) {
+fn assert_harm(question: &PracticeQuestion, harm: BugEffect) {
     let measure = question.mistake.measure;
     let scripts = [question.mistake.seeded_into(&question.script), question.script.clone()];
     let outcomes = scripts.map(|it| run_script(&it, Limits::default()).unwrap());
@@ -33,7 +35,7 @@ fn assert_harm(question: &Question, harm: Harm) {
     );
 
     match harm {
-        Harm::Worse { with, without } => {
+        BugEffect::Worse { with, without } => {
             assert_eq!(
                 outcomes.map(|it| it
                     .run
@@ -55,7 +57,7 @@ fn assert_harm(question: &Question, harm: Harm) {
 }
 
 /// Returns the displayed values that are neither names nor times.
-fn shape(Question { facts, .. }: &Question) -> Vec<String> {
+fn shape(PracticeQuestion { facts, .. }: &PracticeQuestion) -> Vec<String> {
     let tiles = facts.panel.iter().flat_map(|it| &it.1).map(|it| &it[0]);
     let values = facts.event.iter().chain(&facts.memory).map(|it| &it.1).chain(tiles);
     values.filter(|it| !it.contains(" ms") && it.parse::<NodeId>().is_err()).cloned().collect()
@@ -135,7 +137,7 @@ fn played_until(script: &Script, time: Time) -> Session {
 }
 
 /// Returns the number of failing users with and without the question's mistake.
-fn failing_users(question: &Question, time: Time) -> [u32; 2] {
+fn failing_users(question: &PracticeQuestion, time: Time) -> [u32; 2] {
     [question.mistake.seeded_into(&question.script), question.script.clone()].map(|script| {
         let session = played_until(&script, time);
         session.service().failing + session.run().user_count().failed
@@ -149,7 +151,7 @@ fn both_runs_stop_while_more_users_fail_with_the_mistake() {
         for number in 0..effort(8, 60) {
             for question in round(&format!("practice {lab}"), number).questions {
                 let Some(visible) = question.visible_harm() else { continue };
-                let Harm::Worse { with, without } = visible.harm else { continue };
+                let BugEffect::Worse { with, without } = visible.harm else { continue };
                 assert!(with >= without + 3 && visible.time >= question.time);
 
                 let [with, without] = failing_users(&question, visible.time);
@@ -183,7 +185,7 @@ fn a_verdict_names_the_condition_that_is_broken_when_the_runs_stop() {
     for lab in LABS {
         for mistake in Book::of(find(lab).unwrap()).mistakes {
             for question in round(&format!("practice {lab} {}", mistake.id), 64_809).questions {
-                let Some(Harm::At(time)) = question.trap.map(|it| it.harm) else { continue };
+                let Some(BugEffect::At(time)) = question.trap.map(|it| it.harm) else { continue };
                 let verdict = mistake.harm.split('*').nth(1).unwrap();
                 assert!(VERDICTS.contains(&(lab, mistake.measure, verdict)), "{}", mistake.harm);
 
@@ -214,7 +216,7 @@ fn the_question_is_about_the_write_that_does_the_harm() {
     for number in 1..=10 {
         let turns = round("practice heartbeat takes-any-token", number).turns();
         for question in turns.into_iter().filter(|it| it.index.is_some()).map(|it| it.question) {
-            let Some(Harm::At(harm)) = question.trap.map(|it| it.harm) else { continue };
+            let Some(BugEffect::At(harm)) = question.trap.map(|it| it.harm) else { continue };
             assert!(question.time.0.abs_diff(harm.0) <= 20_000, "{number}: {}", question.time);
         }
     }
@@ -263,9 +265,11 @@ fn exactly_the_listed_labs_have_practice() {
 fn homework(name: &str, mistake: &str) -> String {
     let text = lesson::without_solutions("practice raft two-votes keeps-old-vote");
     let (seed, lesson) = submission::for_name(&lesson::read(&text, ALL).unwrap(), name).unwrap();
-    let key =
-        Rc::new(Key::new(LessonRef { seed: Some(seed), ..LessonRef::new(None, &text) }, lesson));
-    let answer = |it: &Question| {
+    let key = Rc::new(LessonKey::new(
+        LessonRef { seed: Some(seed), ..LessonRef::new(None, &text) },
+        lesson,
+    ));
+    let answer = |it: &PracticeQuestion| {
         if it.mistake.id == mistake { it.trap.map_or(it.answer, |it| it.choice) } else { it.answer }
     };
 
@@ -330,8 +334,8 @@ proptest! {
     #[test]
     fn a_line_keeps_its_meaning_when_it_is_written_again(rest in "(number|name|two-votes|[ =,7é\n#]){0,12}") {
         find("raft").unwrap();
-        if let Ok(request) = Request::read(&format!("practice raft {rest}")) {
-            prop_assert_eq!(Request::read(&request.to_string()).unwrap().id(), request.id());
+        if let Ok(request) = PracticeLine::read(&format!("practice raft {rest}")) {
+            prop_assert_eq!(PracticeLine::read(&request.to_string()).unwrap().id(), request.id());
         }
     }
 }

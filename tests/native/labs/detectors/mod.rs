@@ -10,7 +10,7 @@ mod settings;
 mod swim;
 mod uptime;
 
-use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script, watch_script};
 use faultline_sim::Time;
 
 fn assert_close(actual: f64, expected: f64, tolerance: f64) {
@@ -18,7 +18,7 @@ fn assert_close(actual: f64, expected: f64, tolerance: f64) {
 }
 
 /// Runs a script to its end with this seed.
-fn run_with_seed(text: &str, seed: u64) -> Outcome {
+fn run_with_seed(text: &str, seed: u64) -> ScriptOutcome {
     let mut script: Script = text.parse().expect("the script is valid");
     script.setup.seed = seed;
     run_script(&script, Limits::default()).expect("the script is valid")

@@ -8,7 +8,7 @@ use faultline_sim::Span;
 
 use super::{IncompleteError, LessonParser, PROGRAM_OR_ACTIONS_ERROR};
 
-use crate::lesson::{Card, Offers, Prompt, Question, Task};
+use crate::lesson::{Card, LessonQuestion, Offers, Prompt, Task};
 
 /// Maximum number of cards in a lesson. The limit exists because checking each card requires playing the run up to that
 /// card.
@@ -88,7 +88,7 @@ impl LessonParser<'_> {
 
         match verb {
             "ask" => {
-                card.prompt = Prompt::Ask(Question {
+                card.prompt = Prompt::Ask(LessonQuestion {
                     line,
                     text,
                     offers: Offers::Choices(Vec::new()),

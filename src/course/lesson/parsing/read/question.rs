@@ -7,7 +7,7 @@ use faultline_play::script::values;
 
 use super::{LessonParser, text_after_keyword};
 
-use crate::lesson::{Choice, Criterion, Offers, Prompt, Question};
+use crate::lesson::{Choice, Criterion, LessonQuestion, Offers, Prompt};
 
 impl LessonParser<'_> {
     pub(super) fn add_choice(
@@ -24,11 +24,11 @@ impl LessonParser<'_> {
             question if !question.answer.is_empty() => {
                 error_at_column(column, "this choice comes after its `answer`")
             }
-            Question { offers: Offers::Choices(choices), .. } => {
+            LessonQuestion { offers: Offers::Choices(choices), .. } => {
                 choices.push(Choice { line, criterion, text, feedback: None });
                 Ok(())
             }
-            Question { offers: Offers::Rule(_), .. } => {
+            LessonQuestion { offers: Offers::Rule(_), .. } => {
                 error_at_column(column, "a question has either `pick` or choices, not both")
             }
         }
@@ -38,8 +38,8 @@ impl LessonParser<'_> {
         let text = text_after_keyword(words)?;
         let column = words[0].column;
         let choice = match self.current_question(column)? {
-            Question { offers: Offers::Choices(choices), .. } => choices.last_mut(),
-            Question { offers: Offers::Rule(_), .. } => None,
+            LessonQuestion { offers: Offers::Choices(choices), .. } => choices.last_mut(),
+            LessonQuestion { offers: Offers::Rule(_), .. } => None,
         };
         let Some(choice) = choice else {
             return error_at_column(column, "`but` needs a choice above it");
@@ -65,7 +65,7 @@ impl LessonParser<'_> {
         Ok(())
     }
 
-    pub(super) fn current_question(&mut self, column: usize) -> ParseResult<&mut Question> {
+    pub(super) fn current_question(&mut self, column: usize) -> ParseResult<&mut LessonQuestion> {
         match self.card.as_mut().map(|card| &mut card.prompt) {
             Some(Prompt::Ask(question)) => Ok(question),
             Some(Prompt::Read | Prompt::Try(_)) | None => {

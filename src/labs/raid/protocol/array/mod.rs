@@ -9,7 +9,7 @@ mod write;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_kit::records::{Answer, Number, Request};
+use faultline_kit::records::{Number, RecordAnswer, RecordRequest};
 use faultline_kit::{NodeRole, fire};
 use faultline_sim::{Cx, NodeId, Span, exactly};
 
@@ -176,13 +176,13 @@ impl Array {
         known.is_up && !known.stale_stripes[usize::from(stripe)]
     }
 
-    fn on_request(&mut self, client: NodeId, request: Request, cx: &mut Cx<'_, Node>) {
+    fn on_request(&mut self, client: NodeId, request: RecordRequest, cx: &mut Cx<'_, Node>) {
         self.events.clear();
         let (record, job) = match request {
-            Request::Read { record, number } => {
+            RecordRequest::Read { record, number } => {
                 (record, StripeJob::Read { client, record, number })
             }
-            Request::Write { record, number, value } => {
+            RecordRequest::Write { record, number, value } => {
                 (record, StripeJob::Write { client, record, number, value })
             }
         };
@@ -285,7 +285,7 @@ impl Array {
             && number <= self.durable.last_write_numbers[usize::from(record) - 1]
         {
             fire!(cx, WrittenAlready, number, record);
-            cx.send(client, Msg::Answer(Answer::Written { record, number }));
+            cx.send(client, Msg::Answer(RecordAnswer::Written { record, number }));
             return self.start_next_job(stripe, cx);
         }
 

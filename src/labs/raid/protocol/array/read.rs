@@ -4,7 +4,7 @@
 use std::fmt;
 
 use faultline_kit::fire;
-use faultline_kit::records::{Answer, Number};
+use faultline_kit::records::{Number, RecordAnswer};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::{Array, RecordEvent};
@@ -226,11 +226,11 @@ impl Array {
         match value {
             Some(value) => {
                 fire!(cx, AnswerRead, record, value);
-                cx.send(client, Msg::Answer(Answer::Value { record, number, value }));
+                cx.send(client, Msg::Answer(RecordAnswer::Value { record, number, value }));
             }
             None => {
                 fire!(cx, CannotAnswer, record, chunks = task.arrived_chunks().len());
-                cx.send(client, Msg::Answer(Answer::Lost { record, number }));
+                cx.send(client, Msg::Answer(RecordAnswer::Lost { record, number }));
             }
         }
 

@@ -1,7 +1,7 @@
 //! The array's write path: updates the chunks of a stripe together, and rebuilds the chunks that a disk has missed.
 
 use faultline_kit::fire;
-use faultline_kit::records::{Answer, Number};
+use faultline_kit::records::{Number, RecordAnswer};
 use faultline_sim::{Cx, NodeId, exactly};
 
 use super::{Array, RecordEvent};
@@ -246,7 +246,7 @@ impl Array {
             fire!(cx, StripeIsWritten, record, value);
 
             if let Some(client) = client {
-                cx.send(client, Msg::Answer(Answer::Written { record, number }));
+                cx.send(client, Msg::Answer(RecordAnswer::Written { record, number }));
             }
         }
 

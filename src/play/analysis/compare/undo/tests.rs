@@ -6,7 +6,7 @@ use proptest::test_runner::RngSeed;
 use faultline_sim::{Input, NodeId, Time};
 
 use crate::RUNS_MAX;
-use crate::analysis::compare::{Figure, Kind, Runs, SideSetup};
+use crate::analysis::compare::{ComparisonKind, Figure, Runs, SideSetup};
 use crate::testing::{ms, parse_ring_script};
 
 /// Returns two prepared runs. Only the second run has a node n4, so the first run rejects actions on n4.
@@ -20,7 +20,7 @@ fn prepared_comparison() -> Runs {
         .unwrap(),
     };
 
-    let mut runs = Runs::new(Kind::Setups, &[side(3), side(4)]).unwrap();
+    let mut runs = Runs::new(ComparisonKind::Setups, &[side(3), side(4)]).unwrap();
     while !runs.prepare(10_000) {}
     runs
 }
