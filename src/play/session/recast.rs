@@ -239,3 +239,30 @@ fn is_same_kind(one: NodeId, other: NodeId) -> bool {
         one.letter() == other.letter()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_nodes_of_a_command_take_new_parts() {
+        static LAB: Lab = Lab {
+            commands: &[
+                Definition { name: "put KEY VALUE", means: "" },
+                Definition { name: "voters SERVERS", means: "" },
+            ],
+            ..Lab::EMPTY
+        };
+        let [n1, n2] = [1, 2].map(NodeId::server);
+        let cast = Cast { nodes: vec![n1, n2], clients: Vec::new(), lab: &LAB };
+        let mut recast = Recast::new(&cast, &cast);
+        recast.pair(Some(n1), Some(n2));
+
+        for (earlier, new) in [("put n1 5", "put n1 5"), ("voters n1 n2", "voters n2 n1")] {
+            assert_eq!(
+                recast.input(Input::Command(n1, earlier.into())),
+                Input::Command(n2, new.into())
+            );
+        }
+    }
+}
