@@ -8,8 +8,6 @@ use faultline_sim::{Cause, Condition, Look, SharedVec, Span, Step, StepIndex, Ti
 pub(crate) struct Tally {
     /// Maximum number of simultaneous leaders.
     pub most_leaders: u32,
-    /// Total time without a leader.
-    pub leaderless: Span,
     /// Total time with two or more leaders.
     pub rivals: Span,
 }
@@ -37,10 +35,8 @@ impl Sample {
     fn tally_at(&self, time: Time) -> Tally {
         let mut tally = self.before;
         tally.most_leaders = tally.most_leaders.max(self.leaders);
-        match self.leaders {
-            0 => tally.leaderless += time.since(self.time),
-            1 => {}
-            _ => tally.rivals += time.since(self.time),
+        if self.leaders > 1 {
+            tally.rivals += time.since(self.time);
         }
         tally
     }

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use crate::explain::headline::{has_leaders, state_without_requests};
 use crate::explain::names::labels::{fault_label, keyword_in_words, labelled, reading_label};
 use crate::explain::names::words::{format_clock, format_span};
-use crate::script::Term;
 use crate::session::leadership::Tally;
 use faultline_kit::Lab;
 use faultline_kit::jobs::WRITES_LOST_METRIC;
@@ -77,11 +76,10 @@ impl Runs {
         let mut figures = Vec::new();
 
         let values = |name| -> Vec<Option<u64>> {
-            let reading = Term::common(name).reading;
-            self.sides()
-                .iter()
-                .map(|side| side.session.run().read(reading, &[])?.amount())
-                .collect()
+            let value = |side: &Side| {
+                side.session.run().read(side.session.lab().reading(name)?, &[])?.amount()
+            };
+            self.sides().iter().map(value).collect()
         };
         let of_nodes = values("messages between nodes");
         let of_clients = values("client messages");
@@ -98,9 +96,13 @@ impl Runs {
         }
 
         if self.has_leaders() {
-            let of = |t: &Tally| t.leaderless.us();
             let means = tr!("Time during which no running node considered itself the leader.");
-            figures.push(key(counted(tr!("Without a leader"), means, Unit::Time, of)));
+            figures.push(key(numeric_row(
+                tr!("Without a leader"),
+                means,
+                Unit::Time,
+                values("leaderless"),
+            )));
 
             let means = tr!(
                 "The largest number of nodes that considered themselves the leader at the same time."
