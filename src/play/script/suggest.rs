@@ -334,7 +334,7 @@ fn find_homoglyph(word: &str) -> Option<(&'static str, char)> {
 }
 
 /// Reduces a word to lowercase letters and digits, replacing homoglyphs with Latin letters.
-fn normalize_name(word: &str) -> String {
+pub(super) fn normalize_name(word: &str) -> String {
     let twin = |c: char| {
         let latin_equivalent = |(_, letters, latin): &(&str, &str, &str)| {
             latin.chars().nth(letters.chars().position(|letter| letter == c)?)

@@ -9,7 +9,7 @@ use faultline_sim::{Fact, NodeId, Reading, ReadingKind, Unit, tr};
 
 use super::comparison::{is_name, split_name};
 use super::parse::parse_node_id;
-use super::{Party, values};
+use super::{Party, suggest, values};
 
 /// A reading of a lab, with its arguments.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +39,12 @@ impl Term {
     /// Splits off the longest beginning of `text` that names a reading. Its arguments may be invalid.
     pub(crate) fn split<'a>(text: &'a str, lab: &Lab) -> Option<(Result<Term, String>, &'a str)> {
         let find = |typed: &str, count: usize| {
-            lab.all_readings().find(|it| it.parameters.len() == count && is_name(typed, it.name))
+            // Comparing whole names is slow, and most already differ in their first letter.
+            let initial = suggest::normalize_name(typed).chars().next()?;
+            let mut candidates = lab
+                .all_readings()
+                .filter(|it| it.name.starts_with(|c: char| c.eq_ignore_ascii_case(&initial)));
+            candidates.find(|it| it.parameters.len() == count && is_name(typed, it.name))
         };
 
         if let Some((name, inside)) = text.split_once('(')

@@ -65,7 +65,10 @@ macro_rules! readings {
         )*
     ) => {
         /// The declarations of the readings.
-        pub static READINGS: &[$crate::Reading] = &[$($crate::Reading {
+        pub static READINGS: &[$crate::Reading] = &TABLE;
+
+        // A reading is identified by its address, which is unique only within a static of its own.
+        static TABLE: [$crate::Reading; <[&str]>::len(&[$($name),*])] = [$($crate::Reading {
             name: $name,
             means: concat!($($means),+).trim_ascii_start(),
             kind: $crate::readings!(@kind $kind),
