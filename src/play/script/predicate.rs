@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 
-use faultline_kit::condition::{Expression, Facts, Operator};
+use faultline_kit::condition::{Expression, Facts, FieldTest, Operator};
 use faultline_kit::{Lab, Run};
-use faultline_sim::tr;
 use faultline_sim::view::Envelope;
+use faultline_sim::{Value, tr};
 
 use super::comparison::Comparison;
 use super::{Condition, Party};
@@ -48,7 +48,8 @@ impl Predicate {
             return Ok(());
         }
 
-        let (test, holds) = match &self.condition {
+        let joined = self.as_one_field(&self.condition, run);
+        let (test, holds) = match joined.as_ref().unwrap_or(&self.condition) {
             Condition::Not(inner) => (&**inner, true),
             other => (other, false),
         };
@@ -79,11 +80,13 @@ impl Predicate {
 
     fn check_part(&self, part: &Condition, run: &dyn Run) -> Result<(), String> {
         match part {
+            _ if self.as_one_field(part, run).is_some() => Ok(()),
             Condition::Sent(pattern) => pattern.check(run),
             Condition::Role(_, Some(node)) => Party::Node(*node).check(run),
             Condition::Not(text)
                 if matches!(**text, Condition::Comparison(..))
-                    && Comparison::of_reading(&part.to_string(), self.lab).is_ok() =>
+                    && let Ok(Comparison::Reading(_, Some(_))) =
+                        Comparison::of_reading(&part.to_string(), self.lab) =>
             {
                 Err(tr!(
                     "`not` also begins the name of a metric; write `not-{text}` for it, or reverse the comparison"
@@ -96,6 +99,22 @@ impl Predicate {
             Condition::All(parts) => parts.iter().try_for_each(|it| self.check_part(it, run)),
             _ => Ok(()),
         }
+    }
+
+    /// Returns a condition with `and` as one comparison, if that word is part of a field's value, as it is in
+    /// `s1 health slow and failing`.
+    fn as_one_field(&self, condition: &Condition, run: &dyn Run) -> Option<Condition> {
+        let Condition::All(_) = condition else { return None };
+        let whole = condition.to_string();
+        let text = whole.trim_start_matches("not ");
+        let Ok(Comparison::Field(_, FieldTest { wanted: Some((_, Value::Word(_))), .. })) =
+            Comparison::parse(text, self.lab, run)
+        else {
+            return None;
+        };
+
+        let comparison = Condition::Comparison(None, text.into());
+        Some(if text == whole { comparison } else { Condition::Not(Box::new(comparison)) })
     }
 
     fn verdict(&self, run: &dyn Run) -> Option<bool> {
@@ -126,6 +145,9 @@ impl Predicate {
         let never = Expression::Literal(false.into());
         let or_false = |expression| Expression::OrFalse(Box::new(expression));
         match condition {
+            _ if let Some(field) = self.as_one_field(condition, run) => {
+                self.translate(&field, run, is_resolved)
+            }
             Condition::Sent(_) => never,
             Condition::Role(selector, None) => {
                 Expression::IsSet(Box::new(Expression::read(selector)))

@@ -38,14 +38,16 @@ impl Term {
 
     /// Splits off the longest beginning of `text` that names a reading. Its arguments may be invalid.
     pub(crate) fn split<'a>(text: &'a str, lab: &Lab) -> Option<(Result<Term, String>, &'a str)> {
-        let find = |typed: &str, count: usize| {
-            // Comparing whole names is slow, and most already differ in their first letter.
-            let initial = suggest::normalize_name(typed).chars().next()?;
-            let mut candidates = lab
-                .all_readings()
-                .filter(|it| it.name.starts_with(|c: char| c.eq_ignore_ascii_case(&initial)));
-            candidates.find(|it| it.parameters.len() == count && is_name(typed, it.name))
-        };
+        let find =
+            |typed: &str, count: usize| {
+                // Comparing whole names is slow, and most already differ in their first letter.
+                let initial = suggest::normalize_name(typed).chars().next()?;
+                let mut candidates =
+                    lab.readings.iter().chain(COMMON).chain(FACTS).filter(|it| {
+                        it.name.starts_with(|c: char| c.eq_ignore_ascii_case(&initial))
+                    });
+                candidates.find(|it| it.parameters.len() == count && is_name(typed, it.name))
+            };
 
         if let Some((name, inside)) = text.split_once('(')
             && let Some((list, rest)) = inside.split_once(')')

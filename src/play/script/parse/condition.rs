@@ -99,16 +99,15 @@ fn parse_simple_condition(
         "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(Condition::Sent),
         _ => parse_declared_condition(words, lab).or_else(|error| {
             let text = join_words(words);
-            if Comparison::of_reading(&text, lab).is_ok_and(|it| it.has_free_text()) {
+            let reading = Comparison::of_reading(&text, lab).ok();
+            if reading.as_ref().is_some_and(Comparison::has_free_text) {
                 return Ok(Condition::Comparison(None, text));
             }
 
             // Fields are known only in a run. A loosely typed line is normalized first.
             let is_comparison = match lab.selector(first.text) {
                 Some(_) => words[1].text.chars().take(2).all(char::is_alphabetic),
-                None => {
-                    comparison::is_quantity(&text) || Comparison::of_reading(&text, lab).is_ok()
-                }
+                None => comparison::is_quantity(&text) || reading.is_some(),
             };
 
             if is_comparison && text == join_words(&normalize::normalize_condition(words).words()) {
