@@ -99,7 +99,7 @@ fn parse_simple_condition(
         "sent" => MessagePattern::parse(words, |name| parse_party(name, lab)).map(Condition::Sent),
         _ => parse_declared_condition(words, lab).or_else(|error| {
             let text = join_words(words);
-            let reading = Comparison::of_reading(&text, lab).ok();
+            let reading = Comparison::of_reading(&text, lab).ok().filter(Comparison::is_condition);
             if reading.as_ref().is_some_and(Comparison::has_free_text) {
                 return Ok(Condition::Comparison(None, text));
             }
