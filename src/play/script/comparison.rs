@@ -127,7 +127,8 @@ impl Comparison {
     /// Returns whether a script may write this. A number needs a value, and goals and selectors have their own syntax.
     pub fn is_condition(&self) -> bool {
         let Comparison::Reading(Term { reading, .. }, wanted) = self else { return true };
-        matches!(reading.kind, ReadingKind::Metric | ReadingKind::Fact) && (wanted.is_some() || !reading.is_numeric())
+        matches!(reading.kind, ReadingKind::Metric | ReadingKind::Fact)
+            && (wanted.is_some() || !reading.is_numeric())
     }
 
     /// Returns whether the comparison has a text, whose spelling must be kept.

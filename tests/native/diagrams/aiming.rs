@@ -45,7 +45,9 @@ fn a_selection_moves_no_node() {
                     &mut selected,
                     a,
                     b,
-                    lab.designer.map(|it| (it.edge_labels)(session.run(), a, b)).unwrap_or_default(),
+                    lab.designer
+                        .map(|it| (it.edge_labels)(session.run(), a, b))
+                        .unwrap_or_default(),
                 );
                 if node_targets(lab, &selected, stage) != before {
                     found.push(format!("{} {stage:?}: {a} to {b}", lab.id));

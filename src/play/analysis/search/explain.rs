@@ -1,7 +1,7 @@
 //! Explains a failing run as its faults and then their effect, in one sentence or in numbered steps.
 
 use faultline_kit::words::{capitalized, format_list, without_full_stop};
-use faultline_kit::{Lab, Run};
+use faultline_kit::{Lab, LabelKey, Run};
 use faultline_sim::faults::SystemError;
 use faultline_sim::language::{self, translate};
 use faultline_sim::{Cause, Input, Latency, Ppm, Span, Step, Time, msg, tr, trn};
@@ -25,14 +25,6 @@ struct ActionPhrase {
     subject: String,
 }
 
-/// The description of a broken state.
-enum Effect {
-    /// A clause that continues a sentence.
-    Clause(String),
-    /// The whole sentences of the state's headline.
-    Headline(String),
-}
-
 /// Real microseconds from one step of a replay to the next.
 const STEP_PLAYBACK_US: u64 = 2_000_000;
 /// A replay begins this long before its first step.
@@ -52,8 +44,7 @@ pub struct Walkthrough {
 impl Walkthrough {
     pub(super) fn new(finding: &FailingTrace, objective: &SearchObjective) -> Walkthrough {
         let lab = finding.trace.setup.lab();
-        let (phrases, Effect::Clause(effect) | Effect::Headline(effect)) =
-            describe_run(finding, objective);
+        let (phrases, effect) = describe_run(finding, objective);
         let groups = phrases.chunk_by(|one, next| one.singular == next.singular);
         let causes = groups.map(|group| (group[0].time, capitalized(&merge_phrases(group))));
         let steps = causes.chain([(finding.broken.time, tr!("The result: {effect}"))]);
@@ -76,33 +67,30 @@ pub(super) fn explain_finding(finding: &FailingTrace, objective: &SearchObjectiv
         }
     }
 
-    let merged = kinds.iter().map(|kind| merge_phrases(kind));
-    let actions =
-        merged.reduce(|earlier, later| tr!("{earlier}, then {later}")).unwrap_or_default();
-    let count = finding.trace.acts.len();
-    let sentence = match (kinds.len(), effect) {
-        (0, Effect::Clause(effect)) => tr!("Without any fault, {effect}."),
-        (0, Effect::Headline(headline)) => tr!("Without any fault: {headline}"),
-        (..=LISTED_ACTION_KINDS_MAX, Effect::Clause(effect)) => tr!("After {actions}, {effect}."),
-        (..=LISTED_ACTION_KINDS_MAX, Effect::Headline(headline)) => {
-            tr!("After {actions}: {headline}")
-        }
-        (_, Effect::Clause(effect)) => {
+    let sentence = match kinds.len() {
+        0 => tr!("Without any fault, {effect}."),
+        1..=LISTED_ACTION_KINDS_MAX => tr!(
+            "After {actions}, {effect}.",
+            actions = kinds
+                .iter()
+                .map(|kind| merge_phrases(kind))
+                .reduce(|earlier, later| tr!("{earlier}, then {later}"))
+                .unwrap_or_default()
+        ),
+        _ => {
+            let count = finding.trace.acts.len();
             trn!(count, "After {count} action, {effect}.", "After {count} actions, {effect}.")
-        }
-        (_, Effect::Headline(headline)) => {
-            trn!(count, "After {count} action: {headline}", "After {count} actions: {headline}")
         }
     };
 
     finding.trace.setup.lab().with_node_names(&sentence)
 }
 
-/// Replays a failing run. Returns a phrase for each action that is not a repair, and the effect.
+/// Replays a failing run. Returns a phrase for each action that is not a repair, and the effect as a clause.
 fn describe_run(
     FailingTrace { trace, broken }: &FailingTrace,
     objective: &SearchObjective,
-) -> (Vec<ActionPhrase>, Effect) {
+) -> (Vec<ActionPhrase>, String) {
     let lab = trace.setup.lab();
     let mut run = trace.setup.start().expect("the setup has started before");
     let causes = trace.non_repair_indexes();
@@ -228,8 +216,8 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
     ActionPhrase { time: step.time, singular, plural, subject }
 }
 
-/// Describes the broken state.
-fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab) -> Effect {
+/// Returns the broken state as a clause.
+fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab) -> String {
     let outcome = objective
         .promise(lab)
         .map(|promise| translate(promise.failure_description))
@@ -241,9 +229,9 @@ fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab
             .violation(run)
             .map(|violation| without_full_stop(&violation.why.to_string()).to_string()),
     ) {
-        (Some(outcome), Some(facts)) => return Effect::Clause(tr!("{outcome} ({facts})")),
-        (Some(clause), None) => return Effect::Clause(clause.into()),
-        (None, Some(clause)) => return Effect::Clause(clause),
+        (Some(outcome), Some(facts)) => return tr!("{outcome} ({facts})"),
+        (Some(clause), None) => return clause.into(),
+        (None, Some(clause)) => return clause,
         (None, None) => {}
     }
 
@@ -252,5 +240,48 @@ fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab
     scene.error.take_if(|it| matches!(it, SystemError::Violated(_)));
     scene.violations.clear();
 
-    Effect::Headline(CheckedHeadline::of(lab, run, &scene).sentence.text)
+    let text = CheckedHeadline::of(lab, run, &scene).sentence.text;
+    let sentences =
+        text.trim_end_matches(['.', '!', '。']).split(". ").flat_map(|it| it.split('。'));
+    let clauses = sentences.map(|it| uncapitalized(lab, it));
+    clauses.reduce(|first, second| tr!("{first}; {second}")).unwrap_or_default()
+}
+
+/// Lowercases the first letter, unless the first word is a proper name, an abbreviation or a label such as `B`.
+fn uncapitalized(lab: &Lab, sentence: &str) -> String {
+    // A proper name keeps its capital in the form that a node's name has within a sentence.
+    let nodes = lab.keyed_labels().filter(|(key, _)| matches!(key, LabelKey::Node(_)));
+    let mut names = nodes.filter_map(|(_, forms)| translate(forms).split(" | ").last());
+    if names.any(|name| first_word(name) == first_word(sentence)) {
+        return sentence.into();
+    }
+
+    let mut letters = sentence.chars();
+    match (letters.next(), letters.clone().next()) {
+        (Some(first), Some(second)) if second.is_lowercase() || (first, second) == ('A', ' ') => {
+            first.to_lowercase().chain(letters).collect()
+        }
+        _ => sentence.into(),
+    }
+}
+
+fn first_word(text: &str) -> &str {
+    text.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_proper_names_keep_their_capital_in_a_clause() {
+        const LAB: Lab = Lab {
+            labels: &[("node=c1", "Anna's phone"), ("node=n", "Replica {0} | replica {0}")],
+            ..Lab::EMPTY
+        };
+        assert_eq!(
+            ["Anna waits", "Replica 1 waits", "An order waits"].map(|it| uncapitalized(&LAB, it)),
+            ["Anna waits", "replica 1 waits", "an order waits"]
+        );
+    }
 }
