@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_play::analysis::causes::{Experiment, Harm, Question};
+use faultline_play::analysis::causes::{CauseQuestion, Experiment, HarmedShare};
 use faultline_play::explain::faults::Fault;
 use faultline_play::explain::faults::lanes::{Entry, Lane, Lanes, Subject};
 use faultline_play::explain::headline::{CheckedHeadline, false_claims};
@@ -10,7 +10,7 @@ use faultline_play::explain::press::Presses;
 use faultline_play::jobs::RunningTask;
 use faultline_play::{Limits, REPLAY_MAX, Script, Session, watch_script};
 use faultline_sim::Span;
-use faultline_sim::faults::NOT_SERVED;
+use faultline_sim::faults::SystemError;
 
 /// Returns a session at the end of a script.
 pub fn session_after(script: &Script) -> Session {
@@ -22,8 +22,8 @@ pub fn session_after(script: &Script) -> Session {
 /// Checks the experiments at the end of a script, and the observations at several moments before.
 pub fn check_run(script: &Script) {
     let mut session = session_after(script);
-    check_experiment(&session, Question::Failure);
-    check_experiment(&session, Question::Damage);
+    check_experiment(&session, CauseQuestion::Failure);
+    check_experiment(&session, CauseQuestion::Damage);
     let mut times: Vec<_> = session.inputs().map(|it| it.time).collect();
     times.dedup();
     for time in times.into_iter().flat_map(|it| [it, it + Span::from_ms(1_300)]) {
@@ -85,14 +85,15 @@ pub fn check_observations(session: &Session) {
     // Only start-up may hide an error, and nothing is drawn before it ends.
     let is_starting =
         entries.iter().all(|it| it.subject.lane() == Lane::Fault || it.subject.mark().is_some());
-    if let Some(error) = scene.error.as_deref().filter(|it| *it != NOT_SERVED && !is_starting) {
-        let shown = scene.observations.errors.ongoing().map(ToString::to_string);
-        assert_eq!(shown.as_deref(), Some(error), "{script}");
+    if let Some(error) =
+        scene.error.as_ref().filter(|it| **it != SystemError::NotServed && !is_starting)
+    {
+        assert_eq!(scene.observations.errors.ongoing(), Some(error), "{script}");
     }
 }
 
 /// Checks that each row's script has the harm that the row shows, and that the full set repeats the run.
-pub fn check_experiment(session: &Session, question: Question) {
+pub fn check_experiment(session: &Session, question: CauseQuestion) {
     let Ok(experiment) = Experiment::new(session, question).map(Rc::new) else { return };
     let answer =
         RunningTask::new(experiment.clone().run(|_| {})).finish().expect("the replays end");
@@ -103,7 +104,8 @@ pub fn check_experiment(session: &Session, question: Question) {
         let mut worst = script.setup.start().expect("it started before");
         let end = watch_script(&script, Limits::default(), &mut |_, run| {
             assert!(
-                run.now() < experiment.period.0 || Harm::of(run, question).ppm() <= row.harm.ppm(),
+                run.now() < experiment.period.0
+                    || HarmedShare::of(run, question).ppm() <= row.harm.ppm(),
                 "{script}"
             );
             if run.next_step() == row.worst_at.0 {
@@ -113,7 +115,7 @@ pub fn check_experiment(session: &Session, question: Question) {
 
         assert_eq!(end.expect("it started before").problems, [], "{script}");
         worst.wait_until(row.worst_at.1);
-        assert_eq!(Harm::of(&*worst, question), row.harm, "{script}");
+        assert_eq!(HarmedShare::of(&*worst, question), row.harm, "{script}");
 
         if row.faults.len() == experiment.varied.len() {
             let inputs = &row.script.lines[..row.script.lines.len() - 1];

@@ -46,7 +46,7 @@ use super::trace::{Digest, Step};
 use super::view::{Condition, Scene};
 use crate::practice::Viewpoint;
 
-use self::core::Core;
+pub(crate) use self::core::Core;
 pub use flights::{Flight, FlightKey};
 use nodes::ProtocolNodes;
 
@@ -56,7 +56,7 @@ pub(crate) const IN_FLIGHT_MAX: usize = 65_536;
 /// The complete state of a simulated distributed system.
 #[derive(Clone)]
 pub struct World<P: Protocol> {
-    core: Core,
+    pub(crate) core: Core,
     nodes: ProtocolNodes<P>,
 }
 
@@ -116,7 +116,7 @@ impl<P: Protocol> World<P> {
 
     /// Records `warning`, which explains why the initial settings cannot work. If there is a warning, the settings are
     /// shown as a fault that is present from the start.
-    pub fn with_config_warning(mut self, warning: Option<String>) -> World<P> {
+    pub fn with_config_warning(mut self, warning: Option<crate::Phrase>) -> World<P> {
         if let Some(what) = warning {
             self.core.ledger.record_config_warning(what);
         }
@@ -268,11 +268,6 @@ impl<P: Protocol> World<P> {
         self.core.next_msg_id - 1
     }
 
-    /// Returns how many of the [messages](World::messages_sent) were sent to or by a client.
-    pub fn client_messages(&self) -> u64 {
-        self.core.client_messages
-    }
-
     /// Returns the number of messages that are in flight or waiting at a paused node.
     pub fn in_flight(&self) -> usize {
         self.core.flights.len()
@@ -338,8 +333,7 @@ impl<P: Protocol> World<P> {
 
     /// Returns the node that has been down the longest, if any.
     pub fn longest_down(&self) -> Option<NodeId> {
-        let down = self.core.slots.iter().filter(|slot| slot.condition == Condition::Down);
-        down.min_by_key(|slot| slot.down_fault).map(|slot| slot.id)
+        self.core.longest_down()
     }
 
     /// Returns the time on a node's clock, which may drift, or `None` if the node does not exist.

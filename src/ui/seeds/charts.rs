@@ -2,11 +2,12 @@
 
 use faultline_kit::words::capitalized;
 use faultline_play::analysis::batch::{
-    Axes, Batch, Chart, Curve, Curves, Measure, Moment, SIDE, Shape, Tick,
+    Axes, Batch, Curve, Curves, DistributionChart, SIDE, Shape, Tick,
 };
+use faultline_play::analysis::measure::{Measure, Milestone, Window};
 use faultline_play::explain::names::labels;
 use faultline_sim::language::translate;
-use faultline_sim::{Metric, tr};
+use faultline_sim::tr;
 use yew::prelude::{Html, html};
 
 /// Plots the medians against the swept parameter or another measure, with one line per setup. The table below has the
@@ -57,7 +58,11 @@ pub(super) fn curves_chart(batch: &Batch, curves: &Curves, (up, across): Axes<'_
 }
 
 /// Plots a histogram and the cumulative distribution on one axis. The table below has the same data.
-pub(super) fn distribution_chart(batch: &Batch, chart: &Chart, measure: &Measure) -> Html {
+pub(super) fn distribution_chart(
+    batch: &Batch,
+    chart: &DistributionChart,
+    measure: &Measure,
+) -> Html {
     let side = SIDE.to_string();
     let box_ = format!("0 0 {SIDE} {SIDE}");
     let what = capitalized(&measure_label(batch, measure));
@@ -110,29 +115,26 @@ fn distribution_shape(index: usize, shape: &Shape) -> Html {
 
 /// Returns the display name of a measure. A metric is shown by its label, as in the Charts panel.
 pub(super) fn measure_label(batch: &Batch, measure: &Measure) -> String {
-    match (measure, batch.setups().first()) {
-        (&Measure::Figure(name, unit), Some(setup)) => {
-            translate(labels::metrics(setup.lab(), &[Metric { name, unit, value: 0 }])[0].name)
-                .to_string()
+    match &measure.window {
+        Window::Run | Window::SinceBaseline => {
+            translate(measure.label(batch.setups()[0].lab())).into()
         }
-        (Measure::Figure(name, _), None) => translate(name).into(),
-        (Measure::Violations, _) => tr!("violations").into(),
-        (Measure::Between(from, to), _) => {
+        Window::Between(from, to) => {
             // Translators: the time between two moments of a run, as in "failure to recovered".
             tr!("{earlier} to {later}", earlier = moment_label(from), later = moment_label(to))
         }
     }
 }
 
-fn moment_label(moment: &Moment) -> String {
+fn moment_label(moment: &Milestone) -> String {
     match moment {
-        Moment::Start => tr!("moment of a run" => "start").into(),
-        Moment::LastAct => tr!("moment of a run" => "last act").into(),
-        Moment::Stage(stage, 1) => translate(stage.word()).into(),
-        Moment::Stage(stage, fault) => {
+        Milestone::Start => tr!("moment of a run" => "start").into(),
+        Milestone::LastAct => tr!("moment of a run" => "last act").into(),
+        Milestone::Stage(stage, 1) => translate(stage.word()).into(),
+        Milestone::Stage(stage, fault) => {
             tr!("{stage} of fault {fault}", stage = translate(stage.word()))
         }
-        Moment::Holds(condition) => labels::keyword_label(&condition.to_string()),
+        Milestone::Holds(condition) => labels::keyword_label(&condition.to_string()),
     }
 }
 

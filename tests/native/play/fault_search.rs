@@ -5,7 +5,7 @@ use faultline_kit::Setup;
 use faultline_play::analysis::search::{
     Counterexample, Plan, RUNS, Search, Target, applicable_promises,
 };
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 
 /// Returns a search plan for the setup in a script's first line.
 fn search_plan(setup: &str, target: &str) -> Plan {
@@ -28,7 +28,7 @@ fn find_counterexample(setup: &str, target: &str) -> Counterexample {
         .clone()
 }
 
-fn replay_with_variant(found: &Counterexample, variant: &str) -> Outcome {
+fn replay_with_variant(found: &Counterexample, variant: &str) -> ScriptOutcome {
     let script: Script = found.to_string().parse().expect("what is printed can be read");
     let script = script.with_variant(variant).expect("the lab has this variant");
     run_script(&script, Limits::default()).expect("it starts")
@@ -138,7 +138,7 @@ fn targets_are_parsed_leniently_and_a_typo_gets_a_suggestion() {
     let raft = find("raft").expect("there is such a lab");
     let read = |text| Target::read(text, raft);
     assert_eq!(read("One leader a term"), Ok(Target::Invariant("one-leader-a-term")));
-    assert_eq!(read(" not two_believe "), Ok(Target::Not("two-believe")));
+    assert_eq!(read(" not two_believe "), Ok(Target::Not(raft.goal("two-believe").unwrap())));
     assert_eq!(read("Users"), Ok(Target::Users));
     assert!(read("two-belive").unwrap_err().contains("did you mean `two-believe`?"));
 }

@@ -3,12 +3,12 @@
 
 use faultline::labs::ALL;
 use faultline_kit::{Run, Setup};
-use faultline_play::{Limits, Outcome, Script, run_script, watch_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script, watch_script};
 use faultline_sim::faults::{FaultRecord, FaultStage, SETUP};
 use faultline_sim::{Condition, Look, NodeId, Scene, Step, Time};
 
 /// Plays a script, and asserts that all of its lines ran and its expectations were met.
-fn run_to_completion(text: &str) -> Outcome {
+fn run_to_completion(text: &str) -> ScriptOutcome {
     let script: Script = text.parse().expect("the script is valid");
     let outcome = run_script(&script, Limits::default()).expect("the script is valid");
     assert!(outcome.problems.is_empty(), "{text}{:?}", outcome.problems);
@@ -149,13 +149,13 @@ const ISOLATED_LEADER_SCRIPT: &str =
 fn failure_ends_when_service_resumes_despite_a_remaining_error() {
     let scene = final_scene(ISOLATED_LEADER_SCRIPT);
     assert!(!scene.service.failed && scene.service.failing == 0, "{:?}", scene.service);
-    let error = scene.error.as_deref().expect("two nodes consider themselves leader");
+    let error = scene.error.as_ref().expect("two nodes consider themselves leader").to_string();
     assert!(error.starts_with("split brain"), "{error}");
 
     let partition = scene.faults.last().unwrap();
     assert_eq!(partition.stage(), FaultStage::Recovered, "{:?}", partition.history);
     let recovered = partition.reached(FaultStage::Recovered).unwrap();
-    assert!(recovered.note.contains(error), "{}", recovered.note);
+    assert!(recovered.note.to_string().contains(&error), "{}", recovered.note);
 
     let (_, until) = *scene.failures.last().unwrap();
     assert_eq!(until, recovered.time, "the diagram ends the failure where the strip does");

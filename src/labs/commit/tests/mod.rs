@@ -2,9 +2,9 @@
 
 mod picture;
 
-use faultline_kit::{Run, Setup, run_until};
+use faultline_kit::{Setup, run_until};
 use faultline_play::analysis::search::{Plan, Search, Target};
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
 use faultline_testkit::played_script::play_script;
@@ -24,7 +24,7 @@ pub fn hurry(setup: &mut Setup) {
     }
 }
 
-fn play(lines: &str) -> Outcome {
+fn play(lines: &str) -> ScriptOutcome {
     let script = format!("lab commit {lines}").replace("; ", "\n");
     let outcome = run_script(&script.parse().unwrap(), Limits::default()).unwrap();
     assert_eq!(outcome.problems, [], "{script}");
@@ -43,7 +43,10 @@ fn a_transfer_takes_eight_messages_or_twelve_with_three_phases() {
     for (setup, messages) in [("lab commit", 8), ("lab commit phases=3", 12)] {
         let mut run = crate::start(&setup.parse::<Script>().unwrap().setup);
         run_until(&mut run, Time(6_000_000));
-        assert_eq!((run.world().messages_sent(), run.holds("unlocked")), (messages, Some(true)));
+        assert_eq!(
+            (run.world().messages_sent(), run.as_dyn().holds("unlocked")),
+            (messages, Some(true))
+        );
         assert_eq!(run.world().roster().all('s'), BANKS);
     }
 }

@@ -5,7 +5,7 @@ use faultline_picture::MarkShape;
 use faultline_picture::history::scope;
 use faultline_play::analysis::search::{DEFAULT_FAILURE_DURATION, Plan, RUNS_MAX, Search, Target};
 use faultline_play::explain::headline::CheckedHeadline;
-use faultline_play::{Limits, Outcome, Script, Session, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, Session, run_script};
 use faultline_sim::Time;
 use faultline_sim::linearizability::{Finding, Object};
 use faultline_testkit::drawn::Drawn;
@@ -32,7 +32,7 @@ fn after_split(settings: &str, lines: &str) -> String {
     )
 }
 
-fn run(lines: &str) -> Outcome {
+fn run(lines: &str) -> ScriptOutcome {
     let outcome =
         run_script(&lines.replace("; ", "\n").parse().unwrap(), Limits::default()).unwrap();
     assert!(
@@ -127,7 +127,8 @@ fn a_conflict_can_be_replayed_under_every_policy() {
         session.seek_time(Time(30_000_000));
         assert_eq!(CheckedHeadline::of(&LAB, session.run(), &session.scene()).id, headline);
         let cart = Shop { cart: Cart::of(items), sold: 0 }.read(Data::Cart).to_string();
-        assert_eq!(session.run().fact("stored", &[REPLICAS[0].into()]), Some(cart.into()));
+        let stored = LAB.readings.iter().find(|it| it.name == "stored").unwrap();
+        assert_eq!(session.run().read(stored, &[REPLICAS[0].into()]), Some(cart.into()));
         assert!(session.inputs().all(|it| !it.is_scripted()));
     }
 }

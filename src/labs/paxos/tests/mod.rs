@@ -3,7 +3,7 @@
 use faultline_kit::Setup;
 use faultline_picture::{ClickAction, Layout, fit_drawing_to_area};
 
-use faultline_play::{Limits, Outcome, Script, run_script};
+use faultline_play::{Limits, Script, ScriptOutcome, run_script};
 use faultline_sim::{Input, Time};
 use faultline_testkit::effort;
 
@@ -11,7 +11,7 @@ use crate::LAB;
 
 faultline_testkit::lab_tests!(crate::LAB, expected_violations: &[("a-lost-disk", &["sold-once"])]);
 
-fn play(lines: &str) -> Outcome {
+fn play(lines: &str) -> ScriptOutcome {
     let script: Script =
         lines.replace("; ", "\n").parse().unwrap_or_else(|why| panic!("{why}: {lines}"));
     let outcome = run_script(&script, Limits::default()).unwrap();
@@ -201,7 +201,8 @@ fn the_duel_is_solved_only_when_both_clients_are_served() {
 #[test]
 fn the_headline_includes_an_idle_agent_without_a_quorum() {
     let end = play("lab paxos seed=1; 2600ms crash a3; +0ms partition a1 | p1 p2 a2 a3; 4s stop");
-    assert_eq!(end.run.fact("stranded", &[]).unwrap().nodes().len(), 2);
+    let stranded = crate::LAB.reading("stranded").unwrap();
+    assert_eq!(end.run.read(stranded, &[]).unwrap().nodes().len(), 2);
 }
 
 #[test]

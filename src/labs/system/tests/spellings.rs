@@ -1,7 +1,5 @@
 //! Tests that the usual ways to write a design are read correctly, and that suggestions do no harm.
 
-use faultline_kit::Run;
-
 use super::formulas::build_script;
 use super::{node_named, play_script};
 use crate::protocol::Role;
@@ -59,7 +57,7 @@ fn changing_the_policies_of_a_call_keeps_its_other_clauses() {
         15,
         |_, _| {},
     );
-    assert_eq!(run.holds("goal-met"), Some(true));
+    assert_eq!(run.as_dyn().holds("goal-met"), Some(true));
     assert_eq!(node_named(&run, "web").base.caller.routes[0].clauses.share.0, 100_000);
 }
 
