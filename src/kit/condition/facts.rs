@@ -160,7 +160,7 @@ readings! {
     fact nodes "suspects-among"(from: &[NodeId], to: &[NodeId]) => facts.related(from, to, Facts::suspects),
 }
 
-/// Whether one node stands in a relation to another.
+/// A test of a pair of nodes.
 type Relation<'a> = fn(&Facts<'a>, NodeId, NodeId) -> bool;
 
 impl<'a> Facts<'a> {
@@ -229,7 +229,7 @@ impl<'a> Facts<'a> {
         !nodes.is_empty() && self.among(nodes, test).len() == nodes.len()
     }
 
-    /// Returns the nodes of `to` to which every other node of `from` stands in a relation.
+    /// Returns the nodes of `to` that pass the test when paired with each other node of `from`.
     fn related(&self, from: &[NodeId], to: &[NodeId], relation: Relation<'a>) -> Vec<NodeId> {
         let holds_for =
             |other: &NodeId| from.iter().all(|one| one == other || relation(self, *one, *other));

@@ -4,7 +4,7 @@ use crate::faults::FaultStage;
 use crate::world::Core;
 use crate::{Fact, Outcome, Protocol, Reading, Readings, RequestLog, Span, World, readings};
 
-/// What a run's observers know beyond its world.
+/// The state of a run that is kept outside its world.
 pub struct Observers<'a> {
     /// The clients' requests.
     pub requests: &'a RequestLog,

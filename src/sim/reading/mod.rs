@@ -5,7 +5,6 @@ mod common;
 mod declaration;
 
 pub use common::{Observers, READINGS as COMMON};
-#[doc(hidden)]
 pub use declaration::expansion;
 
 use crate::{Fact, Metric};

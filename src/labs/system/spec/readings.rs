@@ -86,7 +86,7 @@ readings! {
     fact text "admitted"(users: NodeId) => admitted_share(world, users)?,
     /// The share of the users that is admitted, in parts per million.
     fact count "admitted-ppm"(users: NodeId) => admitted_share(world, users)?.0,
-    /// So many health checks fail that the node ignores them.
+    /// The node ignores its health checks, because too many of them fail.
     fact flag "panics"(node: NodeId) => {
         nodes(world, node).next()?.0.base.caller.routes.iter().any(|it| it.rotation.is_in_panic_mode())
     },

@@ -51,7 +51,7 @@ pub enum Window {
     Between(Milestone, Milestone),
 }
 
-/// What a run had added up when a window began. The default is the start of the run.
+/// A run's totals at the start of a window. The default is the start of the run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Baseline {
     total: u64,
@@ -133,7 +133,7 @@ impl Measure {
         self.term.value(facts)?.amount()
     }
 
-    /// Notes what a run has added up so far.
+    /// Records a run's current totals.
     pub fn baseline(&self, run: &dyn Run) -> Baseline {
         Baseline {
             total: self.value(&Facts::of(run)).unwrap_or(0),
