@@ -38,7 +38,8 @@ fn misspelling_any_name_is_an_error() {
         let mut valid = field_conditions(run);
         let dashed = |name: &str| name.replace("not ", "not-");
         valid.extend(run.metrics().iter().map(|it| format!("{} >= 0", dashed(it.name))));
-        valid.extend(["faults >= 0", "requests late >= 0", "downtime >= 0"].map(String::from));
+        let common = faultline_sim::reading::COMMON.iter().filter(|it| it.is_numeric());
+        valid.extend(common.map(|it| format!("{} >= 0", dashed(it.name))));
         valid.extend(lab.goals().chain(lab.all_selectors()).map(|it| it.name.into()));
         valid.extend(lab.invariants.iter().map(|it| it.name.into()));
 
