@@ -138,10 +138,17 @@ impl<T> Periods<T> {
         }
     }
 
+    #[inline]
     fn extend(&mut self, now: Time) {
         if self.is_ongoing {
-            Rc::make_mut(&mut self.spans).last_mut().expect("a period is ongoing").1 = now;
+            self.extend_ongoing(now);
         }
+    }
+
+    // Every step calls `extend` several times, mostly without a period. This keeps its test cheap.
+    #[inline(never)]
+    fn extend_ongoing(&mut self, now: Time) {
+        Rc::make_mut(&mut self.spans).last_mut().expect("a period is ongoing").1 = now;
     }
 
     fn end(&mut self, now: Time) {
