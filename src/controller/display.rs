@@ -205,6 +205,9 @@ impl Controller {
                 let text = tr!("Looking for a change. The search has reached {time}.");
                 Some(Shared::new(CheckedHeadline::notice("search", &text)))
             }
+            Driver::Arrival(_) => {
+                Some(Shared::new(CheckedHeadline::notice("arrival", tr!("Replaying the actions…"))))
+            }
             _ => None,
         };
 

@@ -20,8 +20,8 @@ impl Controller {
 
     /// Returns whether there is an action to undo, and whether there is one to redo.
     pub fn can_undo_and_redo(&self) -> (bool, bool) {
-        let runs = || [&self.runs].into_iter().chain(self.replayed_runs());
-        (runs().any(|it| it.can_undo()), runs().any(|it| it.can_redo()))
+        let runs = self.replayed_runs().unwrap_or(&self.runs);
+        (runs.can_undo(), runs.can_redo())
     }
 
     pub(crate) fn handle_edit(&mut self, side: usize, edit: Edit) -> Option<Redraw> {
@@ -34,8 +34,8 @@ impl Controller {
                 self.effects.push(Effect::CloseDialog);
                 self.apply_inputs(side, &[Input::Command(node, words)]);
             }
-            Edit::Undo => self.edit_own_run(!self.runs.can_undo(), Controller::undo),
-            Edit::Redo => self.edit_own_run(!self.runs.can_redo(), Controller::redo),
+            Edit::Undo => self.edit_own_run(Controller::undo),
+            Edit::Redo => self.edit_own_run(Controller::redo),
             Edit::ClearFaults => self.clear_faults(side),
             Edit::Partition(edit) => self.edit_partition(side, edit),
             Edit::Marker(message) => return self.handle_marker(side, message),
@@ -60,6 +60,10 @@ impl Controller {
             matches!(it, Input::Partition(_) | Input::Cut(..) | Input::Heal(..) | Input::HealAll)
         }) {
             self.draft_partition = None;
+        }
+
+        if !self.forward_to_own_run(side, inputs) {
+            return;
         }
 
         let clock = format_clock(self.runs.clock());
@@ -104,6 +108,14 @@ impl Controller {
             // is routine, so no toast is shown.
             announcement =
                 join_sentences(&[&*announcement, &changed, tr!("Undo restores the earlier runs.")]);
+        }
+        if acted.removed_actions && !self.can_edit_past() {
+            let text = [
+                &*changed,
+                tr!("Your later actions are gone."),
+                tr!("Undo restores the earlier runs."),
+            ];
+            self.notifier.show_toast(join_sentences(&text), None);
         }
         if !refusals.is_empty() {
             self.notifier.show_toast(refusals, None);
@@ -221,8 +233,8 @@ impl Controller {
     }
 
     fn switch_run(&mut self, side: usize, run: RunId) {
-        // A replay has only one run, so another one is the lab's.
-        let is_of_lab = self.replayed_runs().is_some() && self.session(side).runs().len() == 1;
+        // The saved runs of a replay are those of the lab.
+        let is_of_lab = self.replayed_runs().is_some();
         if is_of_lab {
             self.close_any_comparison();
         }

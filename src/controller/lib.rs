@@ -9,7 +9,7 @@
 //!
 //! | module | concern |
 //! |---|---|
-//! | `open`, `request`, `links` | starting from a URL; the links to what is shown |
+//! | `open`, `request`, `arrival`, `links` | starting from a URL; the links to what is shown |
 //! | `playback`, `pace`, `travel` | playing and seeking; speeds; moves to a moment |
 //! | `editing`, `markers`, `partition`, `new_run` | actions and undo; past actions; the partition editor; other scripts |
 //! | [`hands`] | the verbs of a selection, and the meaning of a drag on the picture |
@@ -21,6 +21,7 @@
 //! | `buttons` | the places of the suggested actions |
 //! | `notifier`, `descriptions` | toasts and announcements; their sentences |
 
+mod arrival;
 mod buttons;
 mod comparison;
 mod cursor;
@@ -159,7 +160,7 @@ impl Controller {
                 self.playback.is_pause_chosen = false;
                 self.handle_story(message);
             }
-            Message::Comparison(call) => call.apply(self),
+            Message::Comparison(call) => return call.apply(self),
             Message::Notice(message) => self.handle_notice(message),
             Message::Cancel => self.cancel(),
             Message::Retranslate(opened) => self.retranslate(opened.as_deref()),

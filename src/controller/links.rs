@@ -64,15 +64,15 @@ impl Controller {
         let (path, opened) = &self.comparison.as_ref()?.request.address;
         let playheads: Vec<_> = (0..self.displays.len()).map(|side| self.playhead(side)).collect();
 
-        let mut query = self.runs.query(opened, &playheads);
+        let mut query = self.runs.query(opened, &playheads, self.own_link().as_ref());
         query.retain(|(name, _)| name != "v");
         query.push(("v".into(), env!("CARGO_PKG_VERSION").into()));
         Some((path, query))
     }
 
-    /// Returns a lab's list of runs.
+    /// Returns the lab's list of runs, also beneath a comparison.
     pub fn saved_runs(&self) -> Vec<SavedRun> {
-        let session = self.session(0);
+        let Some(session) = self.own_session() else { return Vec::new() };
         let save = |RunTab { id, origin, current, .. }| {
             let other = if current { None } else { session.saved_run(id) };
             let link = other.map(|it| Link {

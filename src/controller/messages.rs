@@ -50,6 +50,8 @@ pub enum Effect {
     CancelFrame,
     /// Render, and then send [`ComparisonMsg::RunTimeSlice`].
     RequestTimeSlice,
+    /// Send [`ComparisonMsg::MeasureLuck`] when nothing else is waiting.
+    RequestLuckSlice,
     /// Have a screen reader say this. An empty text withdraws the last one.
     Announce(String),
     /// Move the focus after rendering.
@@ -267,6 +269,10 @@ pub enum ComparisonMsg {
     Close,
     /// Runs the next slice of background work, such as the initial simulation.
     RunTimeSlice,
+    /// Runs the next slice of the replays with other seeds.
+    MeasureLuck,
+    /// Shows the pair of runs that has this [draw](faultline_play::analysis::compare::Dot::draw).
+    ShowDraw(u64),
     /// Computes the table of measurements that compares two labs.
     MeasureLabPair,
 }

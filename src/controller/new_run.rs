@@ -2,7 +2,6 @@
 
 use faultline_kit::Setup;
 use faultline_play::analysis::search::Walkthrough;
-use faultline_play::script::Action;
 use faultline_play::share::link::Link;
 use faultline_play::{EditResult, REPLAY_MAX, Script, Session};
 use faultline_sim::{Span, StepIndex, Time, tr};
@@ -124,37 +123,41 @@ impl Controller {
         }
     }
 
-    /// Restarts the run with a new program. Drops the script's expectations, which applied to the old program.
+    /// Restarts the run with a new program and the same actions.
     pub(crate) fn run_program(&mut self, side: usize, text: &str) {
         if self.host.as_ref().is_some_and(|host| host.handles_program(text)) {
             return;
         }
 
-        let mut script = self.session(side).timed_story();
-        if let Err(why) = script.setup.set_program(text) {
-            return self.notifier.show_error(&why);
+        let mut setup = self.session(side).setup().clone();
+        match setup.set_program(text).and_then(|()| self.session(side).script_for(setup)) {
+            Ok(script) => {
+                self.effects.push(Effect::Navigate(Link::of_script(&script, None).hash()))
+            }
+            Err(why) => self.notifier.show_error(&why),
         }
-        script.lines.retain(|line| !matches!(line.act, Action::Expect(_)));
-        self.effects.push(Effect::Navigate(Link::of_script(&script, None).hash()));
     }
 
     /// Runs an edited design with the current run's actions, and seeks to the current time, subject to a limit on the
     /// replay's length. Undo restores the previous design.
     pub(crate) fn run_design(&mut self, text: &str, selection: Selection) {
-        let story = self.session(0).story();
-        let mut setup = story.setup.clone();
+        let mut setup = self.session(0).setup().clone();
         if let Err(why) = setup.set_program(text) {
             return self.notifier.show_error(&why);
         }
 
         self.selection.selection = selection;
-        if setup == story.setup || self.host.as_ref().is_some_and(|host| host.handles_program(text))
+        if setup == *self.session(0).setup()
+            || self.host.as_ref().is_some_and(|host| host.handles_program(text))
         {
             return;
         }
 
+        let script = match self.session(0).script_for(setup) {
+            Ok(script) => script,
+            Err(why) => return self.notifier.show_error(&why),
+        };
         self.design_baseline.before_edit(self.runs.session(0));
-        let script = story.for_design(setup);
         let last_action = self.session(0).inputs().last().map_or(Time::ZERO, |action| action.time);
         let replayed = if script.lines.is_empty() {
             MAX_REPLAY_WITHOUT_ACTIONS

@@ -10,13 +10,14 @@ use faultline_play::explain::names::labels::with_quotation_marks;
 use faultline_play::explain::names::words::SceneExt;
 use faultline_play::explain::walk::Moment;
 use faultline_play::script::{comments, condition_errors};
-use faultline_play::share::link::CUT;
+use faultline_play::share::link::{CUT, Playhead};
 use faultline_play::story::Story;
 use faultline_play::{Origin, RunId, Script, Session};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Latency, Span, Time, msg, tr, trn};
 
-use crate::playback::DIGEST_MISMATCH_MESSAGE;
+use crate::arrival::Arrival;
+use crate::playback::{DIGEST_MISMATCH_MESSAGE, Driver};
 use crate::story::StoryState;
 use crate::{
     Controller, Effect, Environment, Host, HostOptions, LabRequest, Pace, Playback, Preferences,
@@ -35,6 +36,15 @@ impl Controller {
         preferences: Preferences,
         environment: Environment,
     ) -> (Controller, Vec<Effect>) {
+        // A host expects its run to be ready at once.
+        let arrival = Arrival::of(request).filter(|_| host.is_none());
+        let at_start = arrival.as_ref().map(|_| LabRequest {
+            position: Some(Playhead::from(1)),
+            own_actions: Vec::new(),
+            ..request.clone()
+        });
+        let request = at_start.as_ref().unwrap_or(request);
+
         let is_mismatch = request.script.as_deref().is_some_and(has_digest_mismatch);
         let has_opening = request.story.is_bare() && host.is_none();
         let mut session = start_session(request, has_opening, is_mismatch, host.is_none());
@@ -69,7 +79,9 @@ impl Controller {
             controller.announce_suggestion();
         }
 
-        if let Some(at) = &request.position {
+        if let Some(arrival) = arrival {
+            controller.start(Driver::Arrival(arrival));
+        } else if let Some(at) = &request.position {
             controller.show_linked_sentence(0, at);
         }
 

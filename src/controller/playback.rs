@@ -10,6 +10,7 @@ use faultline_play::{Halt, RunId};
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::{Span, StepIndex, Time, msg, tr};
 
+use crate::arrival::Arrival;
 use crate::pace::Pace;
 use crate::travel::{Purpose, Travel};
 use crate::{Controller, Direction, Effect, Finding, PlaybackMsg, Redraw, StoryMsg};
@@ -58,6 +59,8 @@ pub enum Driver {
     Travel(Travel),
     /// Nothing yet: a stop of the story is being read.
     Hold { duration_ms: f64, until_ms: f64 },
+    /// The replay of a long linked run, one slice per frame.
+    Arrival(Arrival),
 }
 
 /// The state of playback.
@@ -199,7 +202,9 @@ impl Controller {
             PlaybackMsg::SetPlaying(false) => self.pause_and_say_so(),
             PlaybackMsg::Toggle | PlaybackMsg::SetPlaying(true) => self.toggle_play(),
             PlaybackMsg::Interrupt => self.playback.pause(),
-            PlaybackMsg::PageHidden if !is_playing => return None,
+            PlaybackMsg::PageHidden if !is_playing || self.arrival_progress().is_some() => {
+                return None;
+            }
             PlaybackMsg::PageHidden => {
                 self.playback.pause();
                 self.notifier.notify(tr!("Paused because the page was hidden.").into());
@@ -216,7 +221,7 @@ impl Controller {
             PlaybackMsg::Reset if self.story_bar().is_some() => {
                 self.handle_story(StoryMsg::Restart)
             }
-            PlaybackMsg::Reset => self.edit_own_run(true, Controller::reset),
+            PlaybackMsg::Reset => self.edit_own_run(Controller::reset),
             PlaybackMsg::ToStep(position) => self.go_to_step(side, position),
             PlaybackMsg::PastStep(step, time) => self.go_past_step(step, time),
             PlaybackMsg::ToTime(time) if let Some((_, at)) = &mut self.markers.drag => *at = time,
@@ -274,7 +279,7 @@ impl Controller {
     /// Pauses playback that would continue beyond the host's stop time.
     pub(crate) fn pause_at_stop_time(&mut self) -> Option<Redraw> {
         let is_advancing = match &self.playback.driver {
-            Driver::Paused => false,
+            Driver::Paused | Driver::Arrival(_) => false,
             Driver::Clock | Driver::Moves { .. } | Driver::Hold { .. } => true,
             Driver::Search { direction, .. } => *direction == Direction::Forward,
             Driver::Travel(travel) => travel.purpose != Purpose::Step(Direction::Back),
@@ -319,6 +324,7 @@ impl Controller {
         // A script or an action may switch the network to manual and back during playback.
         match (std::mem::take(&mut self.playback.driver), self.plays_by_move()) {
             (Driver::Paused, _) => None,
+            (Driver::Arrival(arrival), _) => Some(self.arrival_frame(arrival)),
             (Driver::Search { direction, .. }, _) => {
                 self.step(direction);
                 if let Driver::Search { is_long, .. } = &mut self.playback.driver {
@@ -502,7 +508,7 @@ impl Controller {
     }
 
     /// Warns, once, if the run has ended with a different digest than its link recorded.
-    fn warn_of_digest_mismatch(&mut self) {
+    pub(crate) fn warn_of_digest_mismatch(&mut self) {
         if self.session(0).has_digest_mismatch() && !self.playback.has_warned_of_mismatch {
             self.playback.has_warned_of_mismatch = true;
             self.notifier.show_toast(translate(DIGEST_MISMATCH_MESSAGE).to_string(), None);

@@ -14,7 +14,6 @@ mod buttons;
 mod validate;
 
 use faultline_kit::Lab;
-use faultline_play::analysis::compare::pairs::find_pair;
 use faultline_play::script::{self, Script, ScriptError};
 use faultline_play::share::embed::{Embed, Ui};
 use faultline_play::share::link::{Link, Playhead, Reader, encode, pairs, read_actions, unpack};
@@ -127,7 +126,9 @@ impl Block {
             Some(("learn", id)) => lesson::listed(id).map(|it| it.lab).ok_or_else(|| {
                 format!("there is no lesson `{id}`; use the id at the end of the lesson's URL")
             }),
-            Some(("compare", id)) => find_pair(id).map_or_else(|| named(id), |it| Ok(it.labs[0])),
+            Some(("compare", id)) => {
+                faultline_kit::catalogue::pair(id).map_or_else(|| named(id), |it| Ok(it.labs[0]))
+            }
             Some((_, id)) => named(id),
             None if practice::is_request(&self.text) => {
                 Ok(practice::PracticeLine::read(&self.text)?.lab)

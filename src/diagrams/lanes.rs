@@ -94,6 +94,16 @@ impl<'a> Bar<'a> {
 
 /// Returns the bars and marks on a scale that is `width` wide, in the order of time.
 pub fn place<'a>(lanes: &Lanes<'a>, scale: TimeScale, width: f64) -> Vec<Bar<'a>> {
+    place_in_rows(lanes, scale, width, FAULT_ROWS_MAX)
+}
+
+/// Like [`place`], for a lane of faults with at most this many rows.
+pub fn place_in_rows<'a>(
+    lanes: &Lanes<'a>,
+    scale: TimeScale,
+    width: f64,
+    rows: usize,
+) -> Vec<Bar<'a>> {
     let x = |time: Time| scale.fraction_at(time).clamp(0.0, 1.0) * width;
     let mut bars: Vec<Bar<'a>> = Vec::new();
     for entry in lanes.entries() {
@@ -115,6 +125,7 @@ pub fn place<'a>(lanes: &Lanes<'a>, scale: TimeScale, width: f64) -> Vec<Bar<'a>
                 row: 0,
                 label: None,
             },
+            rows,
         );
     }
 
@@ -147,15 +158,15 @@ pub fn fault_rows(bars: &[Bar<'_>]) -> usize {
 }
 
 /// Adds a bar that begins no earlier than the others, or merges it into one of them.
-fn add<'a>(bars: &mut Vec<Bar<'a>>, mut bar: Bar<'a>) {
+fn add<'a>(bars: &mut Vec<Bar<'a>>, mut bar: Bar<'a>, rows: usize) {
     let id = bar.subject().id();
     let last_in = |row| bars.iter().rposition(|it| it.subject().id() == id && it.row == row);
 
     let neighbour = match bar.subject() {
         Subject::Fault(_) => {
             let is_free = |row: &usize| last_in(*row).is_none_or(|it| bars[it].reach() <= bar.left);
-            let free_row = (0..FAULT_ROWS_MAX).find(is_free);
-            bar.row = free_row.unwrap_or(FAULT_ROWS_MAX - 1);
+            let free_row = (0..rows).find(is_free);
+            bar.row = free_row.unwrap_or(rows - 1);
             last_in(bar.row).filter(|_| free_row.is_none())
         }
         // Of several ticks, the last one ends the failure.

@@ -8,6 +8,7 @@
 
 use faultline_sim::SharedSort;
 
+use crate::pair::PairName;
 use crate::{Lab, Listing};
 
 /// A lesson or a challenge that ships with a lab.
@@ -88,6 +89,17 @@ unsafe extern "Rust" {
 /// Returns an entry for each lab.
 pub fn listing() -> &'static [Listing] {
     faultline_catalogue().listing
+}
+
+/// Returns the pairs whose labs are both listed.
+pub fn pairs() -> impl Iterator<Item = PairName> {
+    let is_listed = |id: &&str| listing().iter().any(|lab| lab.id == *id);
+    listing().iter().filter_map(|lab| lab.pair).filter(move |pair| pair.labs.iter().all(is_listed))
+}
+
+/// Returns the listed pair with this id.
+pub fn pair(id: &str) -> Option<PairName> {
+    pairs().find(|pair| pair.id == id)
 }
 
 /// Returns an entry for each lesson.

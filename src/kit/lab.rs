@@ -84,6 +84,10 @@ pub struct Lab {
     /// Whether the stage always shows the generic ring of nodes instead of a [lab-specific
     /// picture](faultline_sim::stage).
     pub ring_only: bool,
+    /// The comparison with another lab that solves the same problem.
+    pub pair: Option<&'static crate::pair::Pair>,
+    /// The invariants that forbid losing an acknowledged write. A comparison of two labs reports them.
+    pub durability: &'static [&'static str],
     /// Returns the default program for a setup, in labs where learners write the nodes' code.
     pub program: Option<fn(&Setup) -> Arc<str>>,
     /// The hooks for editing the program and searching it for failures, in a lab whose program describes a system
@@ -134,6 +138,8 @@ impl Lab {
         tempo: None,
         notes: "",
         ring_only: false,
+        pair: None,
+        durability: &[],
         program: None,
         designer: None,
         start: |setup| Err(format!("{} has no start function", setup.lab().id)),

@@ -64,6 +64,7 @@ mod lab;
 mod labels;
 mod listing;
 mod node_names;
+pub mod pair;
 mod param;
 pub mod path;
 mod placeholder;

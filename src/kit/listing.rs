@@ -21,6 +21,8 @@ pub struct Listing {
     pub scenarios: usize,
     /// See [`Lab::ring_only`].
     pub ring_only: bool,
+    /// See [`Lab::pair`].
+    pub pair: Option<crate::pair::PairName>,
 }
 
 impl Lab {
@@ -28,6 +30,10 @@ impl Lab {
     pub const fn listing(&self) -> Listing {
         let Lab { id, title, section, summary, tagline, thumbnail, ring_only, .. } = *self;
         let scenarios = self.scenarios.len();
-        Listing { id, title, section, summary, tagline, thumbnail, scenarios, ring_only }
+        let pair = match self.pair {
+            Some(pair) => Some(pair.name),
+            None => None,
+        };
+        Listing { id, title, section, summary, tagline, thumbnail, scenarios, ring_only, pair }
     }
 }

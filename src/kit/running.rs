@@ -95,7 +95,9 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
 
         let first = self.violations.len();
         let last = self.world.last();
-        let all = std::iter::once(broken?).chain(self.spec.further_violations().iter().cloned());
+        let broken = broken?;
+        let further = self.spec.interpreter().map_or(&[][..], |it| it.further_violations());
+        let all = std::iter::once(broken).chain(further.iter().cloned());
         self.violations.extend(all.map(|Broken { invariant, why }| Violation {
             invariant,
             why,
@@ -251,9 +253,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         }
 
         let violations = self.violations.len();
-        let observers =
-            Observers { requests: &self.requests, violations, has_failed: self.service().failed };
-        observers.read_common(reading, &self.world)
+        Observers { requests: &self.requests, violations }.read_common(reading, &self.world)
     }
 
     fn service(&self) -> Service {
@@ -324,7 +324,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn is_kind(&self, kind: &str, name: &str) -> bool {
-        self.spec.is_kind(kind, name)
+        kind == name || self.spec.interpreter().is_some_and(|it| it.is_generic_name(name, kind))
     }
 
     fn is_timeout(&self, timer: &str) -> bool {
@@ -368,11 +368,12 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn program(&self) -> Option<faultline_sim::program::ProgramState> {
-        self.spec.program(&self.world)
+        Some(self.spec.interpreter()?.state(&self.world))
     }
 
     fn snapshot_weight(&self) -> usize {
-        self.world.in_flight() + self.spec.snapshot_weight(&self.world)
+        let programs = self.spec.interpreter().map_or(0, |it| it.snapshot_weight(&self.world));
+        self.world.in_flight() + programs
     }
 
     fn last_rules(&self) -> Option<(NodeId, u64)> {

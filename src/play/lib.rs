@@ -15,6 +15,7 @@
 //! | [`script`] | the text form of a run, and its interpreter |
 //! | [`explain`] | everything that puts a run into words |
 //! | [`story`] | the presses, stops and figures of a lab's story |
+//! | [`replay`] | a run's actions, repeated with another setup |
 //! | [`analysis`] | comparisons, searches and other results of many runs |
 //! | [`share`] | links, frames, and files |
 //! | [`jobs`] | long computations on several threads |
@@ -55,6 +56,7 @@ pub mod diagnostics;
 pub mod explain;
 pub mod jobs;
 pub mod program;
+pub mod replay;
 pub mod script;
 mod session;
 pub mod share;

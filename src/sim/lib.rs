@@ -131,7 +131,7 @@ pub use language::Phrase;
 pub use network::{Latency, LinkSettings};
 pub use panel::Panel;
 pub use protocol::{Cx, Message, Protocol, RequestTrace, Roster, exactly};
-pub use reading::{Reading, ReadingKind, Readings, Unit};
+pub use reading::{Aggregation, Reading, ReadingKind, Readings, Unit};
 pub use requests::{Audience, Outcome, Request, RequestLog, UserCount, UserState};
 pub use shared_vec::SharedVec;
 pub use sorting::SharedSort;

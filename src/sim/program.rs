@@ -6,7 +6,23 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::quotation::abridge;
-use crate::{NodeId, SharedVec, Time};
+use crate::{Broken, NodeId, Protocol, SharedVec, Time, World};
+
+/// The part of a [`Spec`](crate::Spec) that only a lab with learners' programs has.
+pub trait Interpreter<P: Protocol> {
+    /// Returns the state of the nodes' programs.
+    fn state(&self, world: &World<P>) -> ProgramState;
+
+    /// Returns the invariants that the last step violated for the first time, besides the one that
+    /// [`observe`](crate::Spec::observe) returned.
+    fn further_violations(&self) -> &[Broken];
+
+    /// Returns whether a script's name for a message stands for all kinds that a program defines, this one included.
+    fn is_generic_name(&self, name: &str, kind: &str) -> bool;
+
+    /// Returns the memory that the programs add to a snapshot, as an equivalent number of messages.
+    fn snapshot_weight(&self, world: &World<P>) -> usize;
+}
 
 /// The programs of all nodes at one moment.
 #[derive(Clone, Debug)]

@@ -129,11 +129,6 @@ pub trait Spec<P: Protocol>: Readings<World<P>> + Clone + 'static {
 
     // Methods for a special kind of lab.
 
-    /// Returns the invariants that the last step violated for the first time, besides the one that [`observe`](Spec::observe) returned.
-    fn further_violations(&self) -> &[Broken] {
-        &[]
-    }
-
     /// Returns when to call [`record_deadline`](Spec::record_deadline), for a lab that keeps its clients' deadlines
     /// itself. A time that is not in the future is ignored.
     fn next_client_deadline(&self, _world: &World<P>) -> Option<Time> {
@@ -200,25 +195,14 @@ pub trait Spec<P: Protocol>: Readings<World<P>> + Clone + 'static {
         None
     }
 
-    /// Returns the state of the nodes' programs, in a lab where learners write them in Python.
-    fn program(&self, _world: &World<P>) -> Option<crate::program::ProgramState> {
+    /// Returns the interpreter of the nodes' programs, in a lab where learners write them.
+    fn interpreter(&self) -> Option<&dyn crate::program::Interpreter<P>> {
         None
     }
 
     /// Returns every kind of message that this run can send, or an empty list if that is unknown.
     fn kinds(&self, _world: &World<P>) -> &'static [&'static str] {
         <P::Msg as crate::Message>::KINDS
-    }
-
-    /// Returns whether the message name `name` in a script matches messages of this kind.
-    fn is_kind(&self, kind: &str, name: &str) -> bool {
-        kind == name
-    }
-
-    /// Returns the memory that the nodes' state adds to a snapshot, as an equivalent number of messages. Override this
-    /// method only if that state can be large.
-    fn snapshot_weight(&self, _world: &World<P>) -> usize {
-        0
     }
 }
 

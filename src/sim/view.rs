@@ -34,7 +34,7 @@ pub struct NodeView {
 }
 
 /// How a role is drawn: a shape, an icon and a colour, the same in all labs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Look {
     /// Leads the group.
@@ -220,7 +220,7 @@ pub struct Metric {
 }
 
 /// Whether a node is running.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Condition {
     /// Running and handling events.

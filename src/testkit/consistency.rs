@@ -145,7 +145,7 @@ pub fn downtime_equals_the_shaded_time(suite: &Suite) {
     let lab = suite.lab;
     for story in lab.scenarios.iter().take(effort(3, usize::MAX)) {
         let script: Script = story.script.parse().expect("a lab's own script is valid");
-        let part = SideSetup { name: lab.id.into(), what: String::new(), script };
+        let part = SideSetup::new(lab.id.into(), String::new(), script);
         let mut runs =
             Runs::new(ComparisonKind::Setups, &[part.clone(), part]).expect("the runs start");
         while !runs.prepare(u64::MAX) {}

@@ -2,10 +2,13 @@
 
 use faultline_kit::{Lab, catalogue};
 use faultline_play::Session;
-use faultline_play::analysis::compare::{ComparisonRequest, ExpectedChange, Question, Runs, Score};
+use faultline_play::analysis::compare::{
+    Alternative, ComparisonRequest, ExpectedChange, Question, Runs, Score, Side,
+};
 use faultline_play::explain::headline::suggested_actions;
 use faultline_play::script::values;
 use faultline_play::story::Story;
+use faultline_sim::Look;
 
 use crate::Suite;
 
@@ -31,7 +34,8 @@ pub fn check(lab: &'static Lab, story: &Story, question: &Question) -> Result<()
     }
 
     for (index, (_, change)) in question.measures.iter().enumerate() {
-        let rows = || scores.iter().map(|score| &score.rows[index]);
+        let fair = scores.iter().filter(|it| it.skipped.is_empty());
+        let rows = || fair.clone().map(|score| &score.rows[index]);
         let agrees = |values: &[Option<u64>]| match (values, change) {
             ([Some(first), Some(second)], Some(ExpectedChange::More)) => second > first,
             ([Some(first), Some(second)], Some(ExpectedChange::Less)) => second < first,
@@ -71,8 +75,16 @@ pub fn score(
 
     let other = if asked.lab == lab.id { Some(lab) } else { catalogue::find(asked.lab) };
     let other = other.ok_or(format!("there is no lab `{}`", asked.lab))?;
-    let mut runs = Runs::open(&ComparisonRequest::of_question(&session, question, other)?)?;
+    let alternative = Alternative::of_question(&session, question, other)?;
+    let mut runs = Runs::open(&ComparisonRequest::of_alternative(&session, alternative))?;
     while !runs.prepare(u64::MAX) {}
+
+    let clients = |side: &Side| {
+        side.session().scene().nodes.iter().filter(|it| it.view.look == Look::Client).count()
+    };
+    if clients(&runs.sides()[0]) != clients(&runs.sides()[1]) {
+        return Err("the sides need the same users: give them a line `both:`".into());
+    }
     Ok(runs.score())
 }
 

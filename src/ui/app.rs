@@ -10,7 +10,6 @@ use faultline_course::practice;
 use faultline_course::store::Desk;
 use faultline_kit::Lab;
 use faultline_kit::words::capitalized;
-use faultline_play::analysis::compare::pairs::find_pair;
 use faultline_play::share::link::{is_packed, unpack};
 use faultline_sim::language::translate;
 use faultline_sim::{msg, tr};
@@ -448,7 +447,7 @@ fn custom_lesson_page(text: &str, settings: Settings, set_settings: Callback<Set
 
 /// Returns the labs that a comparison URL names: one lab, or a pair.
 fn compared_labs(id: &str) -> Vec<&'static Chunk<&'static Lab>> {
-    match find_pair(id) {
+    match faultline_kit::catalogue::pair(id) {
         Some(pair) => pair.labs.into_iter().filter_map(labs::find).collect(),
         None => labs::find(id).into_iter().collect(),
     }

@@ -19,7 +19,6 @@ use faultline_controller::{
     Environment, FrameHost, Host, HostMessage, HostMsg, HostOptions, Message, Sender,
 };
 use faultline_course::lesson::Spotlight;
-use faultline_play::analysis::compare::pairs::find_pair;
 use faultline_play::share::embed::messages::Grade;
 use faultline_play::share::embed::options::{Action, Control, LOCKED, Part};
 use faultline_play::share::embed::{Embed, Keys, ParsedOptions, Public, Ui};
@@ -84,7 +83,9 @@ fn render_comparison(
     set_settings: Callback<Settings>,
 ) -> Result<Html, String> {
     let titles: Vec<&str> = at.labs.iter().map(|lab| translate(lab.title)).collect();
-    let id = find_pair(&at.id).map(|pair| pair.id).or(at.labs.first().map(|lab| lab.id));
+    let id = faultline_kit::catalogue::pair(&at.id)
+        .map(|pair| pair.id)
+        .or(at.labs.first().map(|lab| lab.id));
     let content =
         FrameContent { id: id.unwrap_or_default(), title: titles.join(" | "), is_comparison: true };
     let (frame, options) = Frame::from_query(content, &at.query, &mut settings);

@@ -6,12 +6,15 @@ mod charts;
 mod form;
 mod tables;
 
+use std::rc::Rc;
+
 use faultline_kit::words::capitalized;
 use faultline_kit::{Lab, Study};
 use faultline_play::analysis::batch::{Batch, BatchPart, Curves, Distribution, DistributionChart};
 use faultline_play::analysis::measure::Measure;
 use faultline_play::jobs::run_serialized;
-use faultline_play::script;
+use faultline_play::replay::PastActions;
+use faultline_play::{Session, script};
 use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 use yew::prelude::{
@@ -26,10 +29,19 @@ use charts::{curves_chart, distribution_chart, measure_label, swept_param_label}
 use form::FormValues;
 use tables::{curves_table, render_run_list, render_summary_table};
 
+/// The learner's run. The dialog reads it only when it opens, so a later state causes no render.
+#[derive(Clone)]
+pub struct OpenedRun(pub Rc<Session>);
+
+impl PartialEq for OpenedRun {
+    fn eq(&self, _: &OpenedRun) -> bool {
+        true
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct SeedsProps {
-    /// Initial text of the script to run with each seed.
-    pub initial_script: String,
+    pub run: OpenedRun,
     pub lab: &'static Lab,
     pub dispatch: Callback<Msg>,
 }
@@ -42,18 +54,22 @@ chunk! {
 /// The entry points of the chunk.
 #[derive(Clone, Copy)]
 pub struct SeedsChunk {
-    pub view: fn(String, &'static Lab, Callback<Msg>) -> Html,
+    pub view: fn(OpenedRun, &'static Lab, Callback<Msg>) -> Html,
     pub run_task: TaskFn,
 }
 
-fn view(initial_script: String, lab: &'static Lab, dispatch: Callback<Msg>) -> Html {
-    html! { <SeedsDialog {initial_script} {lab} {dispatch} /> }
+fn view(run: OpenedRun, lab: &'static Lab, dispatch: Callback<Msg>) -> Html {
+    html! { <SeedsDialog {run} {lab} {dispatch} /> }
 }
 
 /// The dialog's body.
 pub struct SeedsDialog {
     /// The lab's predefined experiment that filled in the form, if any.
     study: Option<&'static Study>,
+    /// The learner's actions, unless the runs follow a script instead.
+    actions: Option<PastActions>,
+    /// Initial text of the script to run with each seed.
+    script: String,
     batch: Option<Box<Batch>>,
     /// The measure that the user selected.
     measure: Option<Measure>,
@@ -79,9 +95,16 @@ impl Component for SeedsDialog {
     type Properties = SeedsProps;
 
     fn create(ctx: &Context<SeedsDialog>) -> SeedsDialog {
-        let SeedsProps { initial_script, lab, .. } = ctx.props();
-        let study = lab.studies.iter().find(|study| matches_study(study, initial_script, lab));
-        SeedsDialog::new(ctx, study)
+        let SeedsProps { run: OpenedRun(session), lab, .. } = ctx.props();
+        let actions = session.past_actions();
+        let scenario = session.untouched_scenario();
+        let script = scenario.clone().unwrap_or_else(|| actions.script()).to_string();
+
+        let mut studies = lab.studies.iter().filter(|_| session.is_untouched());
+        let study = studies.find(|study| matches_study(study, &script, lab));
+        let actions =
+            Some(actions).filter(|it| !it.is_empty() && scenario.is_none() && study.is_none());
+        SeedsDialog { actions, script, ..SeedsDialog::new(ctx, study) }
     }
 
     fn update(&mut self, ctx: &Context<SeedsDialog>, msg: SeedsMsg) -> bool {
@@ -98,7 +121,7 @@ impl Component for SeedsDialog {
             SeedsMsg::RunStudy(study) => {
                 let SeedsProps { lab, dispatch, .. } = ctx.props();
                 *self = SeedsDialog::new(ctx, Some(study));
-                match FormValues::for_study(study, lab).to_batch(lab, Some(study)) {
+                match FormValues::for_study(study, lab).to_batch(lab, Some(study), None) {
                     Ok(batch) => ctx.link().send_message(SeedsMsg::Start(Box::new(batch))),
                     Err(why) => dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why))),
                 }
@@ -145,6 +168,8 @@ impl SeedsDialog {
         let runner = JobRunner::new(TaskKind::Seeds, ctx.link().callback(|()| SeedsMsg::Advance));
         SeedsDialog {
             study,
+            actions: None,
+            script: String::new(),
             batch: None,
             measure: None,
             x_measure: None,
@@ -154,22 +179,23 @@ impl SeedsDialog {
     }
 
     fn render_form(&self, ctx: &Context<SeedsDialog>) -> Html {
-        let SeedsProps { initial_script, lab, dispatch } = ctx.props();
+        let SeedsProps { lab, dispatch, .. } = ctx.props();
         let link = ctx.link().clone();
         let lab = *lab;
         let dispatch = dispatch.clone();
 
         let study = self.study;
+        let actions = self.actions.clone();
         let onsubmit = Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            match FormValues::read(&event).to_batch(lab, study) {
+            match FormValues::read(&event).to_batch(lab, study, actions.as_ref()) {
                 Ok(batch) => link.send_message(SeedsMsg::Start(Box::new(batch))),
                 Err(why) => dispatch.emit(Msg::Notify(NotifyMsg::ShowError(why))),
             }
         });
 
         let asked = self.study.map_or_else(
-            || FormValues::for_script(initial_script),
+            || FormValues::for_script(&self.script),
             |study| FormValues::for_study(study, lab),
         );
 
@@ -223,7 +249,13 @@ impl SeedsDialog {
                     </details>
                     <details open={lines < 2}>
                         <summary>{ tr!("Actions in each run") }</summary>
+                        if self.actions.is_some() {
+                            <p class="soft small">
+                                { tr!("Each run takes these actions at the same times, on the nodes that have the same roles.") }
+                            </p>
+                        }
                         <textarea lang="en" class="code seeds-script" name="script" rows="6" spellcheck="false"
+                            readonly={self.actions.is_some()}
                             aria-label={tr!("Script to run with each seed")} ~defaultValue={asked.script} />
                     </details>
                 </form>

@@ -1,8 +1,8 @@
 //! Checks a block, and the prose that refers to it, against its lab.
 
-use faultline_kit::Lab;
+use faultline_kit::{Lab, catalogue};
+use faultline_play::STEPS_MAX;
 use faultline_play::analysis::compare;
-use faultline_play::analysis::compare::pairs::find_pair;
 use faultline_play::script::{self, ScriptError};
 
 use super::{Block, BlockKind, buttons, error_in_line};
@@ -64,7 +64,7 @@ fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, Sc
             script::review(&block.text, labs)?.findings.into_iter().map(|it| it.error).collect()
         }
         (BlockKind::BuiltIn, Some(("compare", id))) => {
-            let compared: Vec<&'static Lab> = match find_pair(id) {
+            let compared: Vec<&'static Lab> = match catalogue::pair(id) {
                 Some(pair) => pair.labs.iter().filter_map(|id| find_lab(id, labs)).collect(),
                 None => vec![lab],
             };
@@ -93,11 +93,15 @@ fn find_errors(text: &str, labs: &[&'static Lab]) -> Result<Vec<ScriptError>, Sc
     Ok(errors)
 }
 
-/// Plays both runs of a pair. An action that only one of them can take would make the figure unfair.
+/// Plays both runs of a pair. An action that only one of them can take, or a run that ends early, would make the figure
+/// unfair.
 fn pair_problems(request: &compare::ComparisonRequest) -> Result<Vec<String>, String> {
     let mut runs = compare::Runs::open(request)?;
     while !runs.prepare(u64::MAX) {}
 
-    let skipped = Some(runs.score().skipped).filter(|it| !it.is_empty());
-    Ok(request.notices.iter().cloned().chain(skipped).collect())
+    let score = runs.score();
+    let is_cut = runs.sides().iter().any(|it| it.session().position() >= STEPS_MAX);
+    let problems =
+        [Some(score.skipped).filter(|it| !it.is_empty()), is_cut.then_some(score.sentence)];
+    Ok(request.notices.iter().cloned().chain(problems.into_iter().flatten()).collect())
 }

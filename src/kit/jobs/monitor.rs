@@ -23,6 +23,8 @@ pub struct JobMonitor {
     clients: Vec<ClientSnapshot>,
     /// Number of accepted writes.
     pub accepted_writes: u64,
+    /// The most accepted writes that a running leader has lacked.
+    pub most_lost_writes: u64,
     /// When the last write was accepted. This time is used to find the longest gap between two writes. That gap
     /// measures the failover time.
     last_write_accepted_at: Option<Time>,
@@ -65,6 +67,7 @@ impl JobMonitor {
         JobMonitor {
             clients,
             accepted_writes: 0,
+            most_lost_writes: 0,
             last_write_accepted_at: None,
             longest_write_gap: Span::ZERO,
             published_version: 0,
@@ -279,6 +282,15 @@ impl JobMonitor {
             Job::Config => return,
         };
 
+        // A paused leader lacks its successor's writes, but destroys them only if it resumes.
+        let is_running = |(id, _)| world.condition(id) == Some(Condition::Up);
+        if job == Job::Primary
+            && amount > self.most_lost_writes
+            && leader(world).is_some_and(is_running)
+        {
+            self.most_lost_writes = amount;
+        }
+
         log.set_damage(amount, || {
             phrase!("{label}: {value}", label = Phrase::key(what), value = amount)
         });
@@ -320,6 +332,10 @@ pub fn find_storage<P: JobView>(world: &World<P>) -> Option<&Storage> {
 
 /// Returns the job state of the current leader, if there is one.
 fn leader_state<P: JobView>(world: &World<P>) -> Option<&LeaderState> {
-    let in_charge = world.living().filter_map(|(_, node)| node.in_charge());
-    in_charge.max_by_key(|(rank, _)| *rank).map(|(_, state)| state)
+    leader(world).map(|(_, state)| state)
+}
+
+fn leader<P: JobView>(world: &World<P>) -> Option<(NodeId, &LeaderState)> {
+    let in_charge = world.living().filter_map(|(id, node)| Some((id, node.in_charge()?)));
+    in_charge.max_by_key(|(_, (rank, _))| *rank).map(|(id, (_, state))| (id, state))
 }

@@ -22,9 +22,9 @@ macro_rules! readings_with_jobs {
             metric count "writes accepted" in "writes" if has_job($world, Job::Primary) => {
                 $spec.job_monitor.accepted_writes
             },
-            /// `job=primary`: the accepted writes that the current leader does not have.
+            /// `job=primary`: the most accepted writes that a running leader has lacked.
             metric count "writes lost" in "writes" if has_job($world, Job::Primary) => {
-                $spec.job_monitor.lost_writes($world)
+                $spec.job_monitor.most_lost_writes
             },
             /// `job=primary`: the longest time in which no write was accepted.
             metric time "longest without a write" if has_job($world, Job::Primary) => {

@@ -172,6 +172,7 @@ pub static LAB: Lab = Lab {
     story: include_str!("content/story.txt"),
     practice: include_str!("content/practice.txt"),
     notes: include_str!("content/notes.md"),
+    pair: Some(&content::pair::PAIR),
     start,
     ..Lab::EMPTY
 };

@@ -285,6 +285,7 @@ pub static LAB: Lab = Lab {
     notes: include_str!("content/notes.md"),
     studies: STUDIES,
     ring_only: true,
+    durability: &["linearizable", "leader-completeness", "state-machine-safety", "applied-stays"],
     start,
     ..Lab::EMPTY
 };

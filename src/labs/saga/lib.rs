@@ -146,6 +146,7 @@ pub static LAB: Lab = Lab {
     headlines: include_str!("view/headlines.txt"),
     story: include_str!("content/story.txt"),
     notes: include_str!("content/notes.md"),
+    pair: Some(&content::pair::PAIR),
     start,
     ..Lab::EMPTY
 };

@@ -42,7 +42,8 @@
 //! | drop-expired | none on arrival |
 //!
 //! Every policy except `none` also drops requests that can no longer be served in time; `drop-expired` does only that.
-//! In a chain of services (`layers`), each service sheds load itself. Unless the policy is `none`, a service waits for
+//! `late` separates the two, so that a comparison of policies shows only the effect of their limits.
+//! In a chain of services (`layers`), each service sheds load itself. A service that drops late requests waits for
 //! the next service only as long as its own caller waits. Two more mechanisms can be added to any policy:
 //!
 //! * an **adaptive limit** on the number of requests in the service, learned from response times (AIMD, Vegas and

@@ -31,7 +31,6 @@ pub mod parse;
 mod party;
 mod predicate;
 pub(crate) mod progress;
-mod retarget;
 pub mod run;
 pub mod runner;
 #[cfg(test)]

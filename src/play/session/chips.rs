@@ -6,17 +6,14 @@
 //! after the edit, even if the playback position was later. Actions beyond that point are kept and retried in the same
 //! way.
 
-use std::cmp::Reverse;
-
-use faultline_sim::view::Envelope;
-use faultline_sim::{Cause, Input, InputError, MsgId, StepIndex, Time, msg, tr};
+use faultline_sim::{Cause, InputError, MsgId, StepIndex, Time, msg, tr};
 
 use super::seek::{REPLAY_MAX, SeekControl};
 use super::{
-    ActionResult, Chip, ChipEdit, EditResult, Halt, RejectedAction, RunEdit, RunId, Session,
-    UndoTarget,
+    Chip, ChipEdit, EditResult, Halt, RejectedAction, RunEdit, RunId, Session, UndoTarget,
 };
 use crate::explain::press::Press;
+use crate::replay::MessageSignature;
 use crate::script::{Action, ActionWords, TIME_MAX, Template};
 use crate::session::history::Recorded;
 use crate::{Problem, ProblemKind};
@@ -30,7 +27,7 @@ struct ChipEntry {
     /// Index of the script line that issued the action, if any.
     script_line: Option<usize>,
     /// The message that the action targeted, if any.
-    message: Option<Envelope>,
+    message: Option<MessageSignature>,
     rejection: Option<String>,
 }
 
@@ -46,10 +43,10 @@ enum RerunKind {
 /// An action to reapply at a given time, possibly in a different run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScheduledAction {
-    pub(super) time: Time,
-    pub(super) text: String,
+    time: Time,
+    text: String,
     /// The message that the action targeted, if any.
-    pub(super) message: Option<Envelope>,
+    message: Option<MessageSignature>,
 }
 
 impl Session {
@@ -160,19 +157,6 @@ impl Session {
             RunEdit::Named(msg!("without the faults").into()),
             RerunKind::Edit,
         )
-    }
-
-    /// Applies `input`, which targets the message `original` in another run. The input is retargeted to the
-    /// corresponding message in this run.
-    pub(crate) fn act_like(
-        &mut self,
-        input: &Input,
-        original: &Envelope,
-    ) -> Result<ActionResult, InputError> {
-        let action_template = self.retarget_message(&input.to_string(), original)?;
-        let acted = self.apply_template(&action_template)?;
-        self.redo_stack.clear();
-        Ok(acted)
     }
 
     /// Replays the run without these chips, as an undo. `description` names the undone actions.
@@ -404,9 +388,9 @@ impl Session {
     }
 
     /// Returns the message that the input at this step targeted, if any.
-    pub(super) fn message_of_step(&mut self, step: StepIndex) -> Option<Envelope> {
+    fn message_of_step(&mut self, step: StepIndex) -> Option<MessageSignature> {
         match &self.step_at(step)?.cause {
-            Cause::Input { message, .. } => message.clone(),
+            Cause::Input { message, .. } => message.as_ref().map(MessageSignature::of),
             Cause::Start | Cause::Deliver(_) | Cause::Timer(_) => None,
             Cause::Undelivered { .. } | Cause::Held(_) => None,
         }
@@ -442,10 +426,7 @@ impl Session {
     }
 
     /// Reapplies an action. If it is invalid, keeps it as a rejected chip, and returns its text and the reason.
-    pub(super) fn reapply_or_reject(
-        &mut self,
-        action: ScheduledAction,
-    ) -> Option<(String, String)> {
+    fn reapply_or_reject(&mut self, action: ScheduledAction) -> Option<(String, String)> {
         let InputError(reason) = self.reapply(&action).err()?;
         let ScheduledAction { time, text, message } = action;
         let refusal = (text.clone(), reason.clone());
@@ -454,6 +435,7 @@ impl Session {
             text,
             message,
             reason,
+            original: None,
         });
         Some(refusal)
     }
@@ -470,24 +452,20 @@ impl Session {
         self.apply_template(&template).map(|_| ())
     }
 
-    /// Retargets an action to an in-flight message with the same kind, sender and recipient as `original`. If several
-    /// messages match, picks the message whose send time is closest to that of `original`.
-    fn retarget_message(&self, words: &str, original: &Envelope) -> Result<Template, InputError> {
-        let scene = self.run.scene();
-        let alike = scene.messages.iter().map(|flight| &flight.message).filter(|other| {
-            (other.kind, other.from, other.to) == (original.kind, original.from, original.to)
-        });
-        let distance = |other: &&Envelope| {
-            (other.sent_at.0.abs_diff(original.sent_at.0), Reverse(other.id == original.id))
-        };
-        let Some(now) = alike.min_by_key(distance) else {
-            let Envelope { kind, from, to, .. } = original;
+    /// Retargets an action to the nearest message like `original`.
+    fn retarget_message(
+        &self,
+        words: &str,
+        original: &MessageSignature,
+    ) -> Result<Template, InputError> {
+        let Some(id) = original.nearest_in(self.run()) else {
+            let MessageSignature { kind, from, to, .. } = original;
             return Err(InputError(tr!("no {kind} from {from} to {to} is in flight at that time")));
         };
 
         match ActionWords::parse(words) {
             Some(mut action) if action.message_id().is_some() => {
-                action.arguments[0] = now.id.to_string();
+                action.arguments[0] = id.to_string();
                 self.read_input(&action.to_string())
             }
             _ => self.read_input(words),

@@ -91,15 +91,19 @@ impl Session {
     /// Plays until a line of the followed script has run, for at most [`REPLAY_MAX`] steps, and returns the line's time.
     /// The playhead may end one step later.
     pub(crate) fn play_to_line(&mut self, index: usize) -> Option<Time> {
-        let time_in = |run: &Session| Some(run.script_progress()?.completed_at(index)?.1);
         let limit = self.position() + REPLAY_MAX;
 
-        while time_in(self).is_none() && self.position() < limit {
+        while self.line_completed_at(index).is_none() && self.position() < limit {
             if self.step().halt != Halt::There {
                 break;
             }
         }
-        time_in(self)
+        self.line_completed_at(index)
+    }
+
+    /// Returns the time at which the followed script's line with this index has run, if it has.
+    pub(crate) fn line_completed_at(&self, index: usize) -> Option<Time> {
+        Some(self.script_progress()?.completed_at(index)?.1)
     }
 
     /// Returns a snapshot of the current state, which can be advanced with [`Session::replay_step`].

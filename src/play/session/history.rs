@@ -252,6 +252,18 @@ impl History {
         }
     }
 
+    /// Attributes the inputs to the learner. Each range has the numbers of one action's inputs, from 1.
+    pub(crate) fn attribute_inputs_to_learner(
+        &mut self,
+        actions: &[std::ops::RangeInclusive<usize>],
+    ) {
+        let are_joined =
+            actions.iter().flat_map(|it| it.clone().map(|number| number > *it.start()));
+        for (input, joined) in std::mem::take(&mut self.inputs).iter().zip(are_joined) {
+            self.inputs.push(Recorded { line: None, joined, ..input.clone() });
+        }
+    }
+
     /// Saves `run` as the snapshot of the history's end, provided that `run` is positioned at that end. Called before
     /// seeking elsewhere.
     pub(crate) fn save_tip(&mut self, run: Box<dyn Run>) {

@@ -12,7 +12,6 @@ mod director;
 mod edit;
 mod export;
 pub(crate) mod finder;
-mod generalize;
 mod guided;
 pub(crate) mod history;
 pub(crate) mod leadership;
@@ -21,11 +20,11 @@ mod moves;
 mod origins;
 mod outcome;
 mod pacing;
-mod recast;
 mod replay;
 mod restore;
 mod runs;
 pub(crate) mod samples;
+mod scenario;
 mod seek;
 mod tempo;
 #[cfg(test)]
@@ -36,11 +35,11 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_kit::{Lab, Run, Setup};
-use faultline_sim::view::Envelope;
 use faultline_sim::{Input, Metric, NodeId, Scene, Service, Step, StepIndex, Time};
 
 use super::script::{Action, Line, Script, ScriptError, Trigger};
 use crate::explain::narrate::Narrator;
+use crate::replay::{MessageSignature, PastAction};
 use crate::script::progress::ScriptProgress;
 use crate::script::run as runner;
 use crate::script::runner::{Problem, ProblemKind};
@@ -57,9 +56,7 @@ pub use outcome::{
     RunTab, UndoResult, WhyLink,
 };
 pub use pacing::{Rhythm, Segment};
-pub(crate) use recast::Recast;
-pub(crate) use replay::Replay;
-pub use replay::{KnownRun, PastActions};
+pub use replay::KnownRun;
 pub(crate) use runs::recording_line;
 pub(crate) use seek::STEPS_PER_PRESS;
 pub use seek::{CHANGE_MAX, REPLAY_MAX, STEPS_MAX, STEPS_PER_MOVE_MAX};
@@ -116,8 +113,10 @@ struct RejectedAction {
     time: Time,
     text: String,
     /// The message that the action targeted, if any.
-    message: Option<Envelope>,
+    message: Option<MessageSignature>,
     reason: String,
+    /// The action with the roles of its nodes, if it comes from a run with another setup.
+    original: Option<PastAction>,
 }
 
 /// The run to which undo returns. The current run was created from that run by a single action or edit.

@@ -1,67 +1,16 @@
-//! Plays a run's actions again, at the same times, with another setup.
+//! [Replays](crate::replay) a session's run with another setup.
 
-use std::collections::VecDeque;
 use std::rc::Rc;
 
-use faultline_kit::Setup;
-use faultline_sim::{Input, NodeId, StepIndex, Time, tr};
+use faultline_kit::{Run, Setup};
+use faultline_sim::{Input, InputError, StepIndex, Time, tr};
 
-use super::history::Recorded;
-use super::recast::{Cast, LEADER, Recast};
 use super::runs::recording_line;
-use super::{EditResult, REPLAY_MAX, RejectedAction, STEPS_MAX, ScheduledAction, Session};
+use super::{EditResult, REPLAY_MAX, RejectedAction, Session};
+use crate::replay::{PastAction, PastActions, Replay, ReplayTarget, ReplayedRun};
 use crate::script::progress::ScriptProgress;
 use crate::script::run::{Recording, process_next_due};
-use crate::script::{Action, Line, Script, TIME_MAX, Trigger};
-
-/// An action of the earlier run.
-#[derive(Clone, PartialEq)]
-struct PastAction {
-    action: ScheduledAction,
-    /// The input and the leader before it, unless the action was rejected.
-    applied: Option<(Input, Option<NodeId>)>,
-}
-
-/// The actions of a run, with what another run needs to repeat them.
-#[derive(Clone, PartialEq)]
-pub struct PastActions {
-    cast: Cast,
-    actions: VecDeque<PastAction>,
-    end: Time,
-}
-
-impl PastActions {
-    /// Returns the actions that a session's run has had.
-    pub(crate) fn of(session: &Session) -> PastActions {
-        let mut source = session.copy();
-        let inputs: Vec<Recorded> = source.inputs().cloned().collect();
-        let has_leader = session.lab().selector(LEADER).is_some();
-
-        let past = |Recorded { step, time, input, .. }| {
-            let leader = has_leader.then(|| source.history().run_at(step, time).find(LEADER));
-            let message = input.message().and_then(|_| source.message_of_step(step));
-            let action = ScheduledAction { time, text: input.to_string(), message };
-            PastAction { action, applied: Some((input, leader.flatten())) }
-        };
-        let actions = inputs.into_iter().map(past).collect();
-        PastActions { cast: Cast::of(session), actions, end: session.end().1 }
-    }
-
-    /// Returns the time up to which the run was computed.
-    pub(crate) fn end(&self) -> Time {
-        self.end
-    }
-
-    /// Leaves out the actions that set one of these parameters.
-    pub(crate) fn without_settings(mut self, names: &[&str]) -> PastActions {
-        self.actions.retain(|it| !it.applied.as_ref().is_some_and(|(input, _)| sets(input, names)));
-        self
-    }
-}
-
-fn sets(input: &Input, names: &[&str]) -> bool {
-    matches!(input, Input::Set(name, _) if names.contains(&name.as_str()))
-}
+use crate::script::{Action, Line, Script, TIME_MAX};
 
 /// A run that has been computed, and that another session can show without computing it again.
 #[derive(Clone)]
@@ -98,45 +47,13 @@ impl KnownRun {
     }
 }
 
-/// A replay that is under way.
-pub(crate) struct Replay {
-    recast: Recast,
-    actions: VecDeque<PastAction>,
-    /// The time and the text of each action that the new run has rejected, with the reason.
-    pub skipped: Vec<(Time, String, String)>,
-}
-
-impl Replay {
-    /// Prepares to repeat actions in a session, which is at its start.
-    pub fn new(PastActions { cast, actions, .. }: PastActions, session: &Session) -> Replay {
-        Replay { recast: Recast::new(&cast, &Cast::of(session)), actions, skipped: Vec::new() }
+impl ReplayTarget for Session {
+    fn run(&self) -> &dyn Run {
+        &*self.run
     }
 
-    /// Plays up to the position `last`, and repeats the actions on the way. Returns whether all have been repeated.
-    pub fn advance(&mut self, session: &mut Session, last: StepIndex) -> bool {
-        while let Some(time) = self.actions.front().map(|it| it.action.time) {
-            session.run_to(time, last);
-            let is_due = session.clock() >= time && session.next_at().is_none_or(|it| it > time);
-            if !is_due && last < STEPS_MAX {
-                return false;
-            }
-            self.repeat_next(session);
-        }
-        true
-    }
-
-    fn repeat_next(&mut self, session: &mut Session) {
-        let Some(PastAction { mut action, applied }) = self.actions.pop_front() else { return };
-        let time = action.time;
-        let original = action.text.clone();
-        if let Some((input, leader)) = applied {
-            self.recast.pair(leader, session.find(LEADER));
-            action.text = self.recast.input(input).to_string();
-            action.message = action.message.map(|it| self.recast.message(&it));
-        }
-
-        let refusal = session.reapply_or_reject(action);
-        self.skipped.extend(refusal.map(|(_, reason)| (time, original, reason)));
+    fn apply(&mut self, input: Input) -> Result<(), InputError> {
+        self.act(input).map(drop)
     }
 }
 
@@ -192,58 +109,102 @@ impl Session {
         Script { setup: self.setup().clone(), lines: lines.collect(), digest: None }
     }
 
+    /// Returns the actions of the current run, including those that its script has still to take.
+    pub fn past_actions(&self) -> PastActions {
+        let source = self.completed();
+        PastActions::new(self.setup().clone(), source.taken_actions(), source.end().1)
+    }
+
+    /// Returns the script that repeats the run with an edited program or design.
+    pub fn script_for(&self, setup: Setup) -> Result<Script, String> {
+        // An edited design may have other nodes than its scenario names.
+        if let Some(lines) = self.timed_scenario(&[]).filter(|_| self.lab().designer.is_none()) {
+            return Ok(Script { setup, lines, digest: None });
+        }
+
+        let mut run = ReplayedRun::new(&setup, self.attempted_actions())?;
+        run.repeat_actions(StepIndex::MAX);
+        Ok(run.script_with_skipped())
+    }
+
+    fn taken_actions(&self) -> Vec<PastAction> {
+        let mut known = None;
+        let action = |recorded: &super::Recorded| {
+            let mut run = self.history().run_from(known.take(), recorded.step, recorded.time);
+            run.wait_until(recorded.time);
+            PastAction::of(&recorded.input, &**known.insert(run))
+        };
+        self.inputs().map(action).collect()
+    }
+
+    /// Like [`past_actions`](Session::past_actions), but with those that this setup has rejected and another may take.
+    pub(crate) fn attempted_actions(&self) -> PastActions {
+        let source = self.completed();
+        let mut actions = source.taken_actions();
+
+        let rejected = source.runs[source.current_index].rejected_actions.iter().cloned();
+        actions.extend(rejected.filter_map(
+            |RejectedAction { time, text, message, original, .. }| {
+                original.or_else(|| {
+                    Some(PastAction::by_name(time, self.read_input(&text).ok()?, message))
+                })
+            },
+        ));
+        let refused = source.refused_lines();
+        actions.extend(
+            refused.map(|(time, template)| PastAction::by_name(time, template.clone(), None)),
+        );
+
+        actions.sort_by_key(|it| it.time);
+        PastActions::new(self.setup().clone(), actions, source.end().1)
+    }
+
+    /// Returns the time and the action of each line of the followed script that the run has refused.
+    pub(crate) fn refused_lines(&self) -> impl Iterator<Item = (Time, &crate::script::Template)> {
+        let refused = self.problems().filter(|it| it.kind == crate::ProblemKind::Refused);
+        refused.filter_map(|problem| {
+            let line = self.followed()?.lines.iter().find(|it| it.number == problem.line)?;
+            let Action::Input(template) = &line.act else { return None };
+            Some((problem.time, template))
+        })
+    }
+
     /// Opens a run with this setup, and repeats the actions, except for those that set a `changed` parameter. One undo
     /// returns to the earlier run.
     fn replay(&mut self, setup: Setup, changed: &[&str]) -> Result<EditResult, String> {
         let time = self.clock();
         let description = describe_changes(self.setup(), &setup, changed);
-        let (mut lines, actions) = self.lines_and_actions();
-
-        let inputs = self.inputs().map(|it| &it.input);
-        let outdated: Vec<Action> =
-            inputs.filter(|it| sets(it, changed)).cloned().map(Action::from).collect();
-        lines
-            .retain(|line| !matches!(line.act, Action::Expect(_)) && !outdated.contains(&line.act));
+        let (lines, actions) = match self.timed_scenario(changed) {
+            Some(lines) => (lines, PastActions::new(setup.clone(), Vec::new(), Time::ZERO)),
+            None => (Vec::new(), self.attempted_actions().without_settings(changed)),
+        };
 
         let script = Script { setup, lines, digest: None };
         let kept = self.open_run(&script, description).map_err(|why| why.message)?;
-        let mut replay = Replay::new(actions.without_settings(changed), self);
-        while !replay.advance(self, REPLAY_MAX) {
-            replay.repeat_next(self);
+        let mut replay = Replay::new(actions);
+        while let Some(due) = replay.next_at() {
+            self.run_to(due, REPLAY_MAX);
+            if self.clock() < due {
+                replay.skip_rest(tr!("it is too far ahead to be replayed at once"));
+            } else {
+                replay.repeat_next(self);
+            }
         }
 
         self.merge_actions_into_opening();
         self.seek_time(time);
-        let refused = replay.skipped.into_iter().map(|(_, text, reason)| (text, reason)).collect();
+
+        let rejected = replay.skipped.into_iter().map(|(action, reason)| RejectedAction {
+            time: action.time,
+            text: action.template.to_string(),
+            message: action.message.clone(),
+            reason,
+            original: Some(action),
+        });
+        let rejected: Vec<RejectedAction> = rejected.collect();
+        let refused = rejected.iter().map(|it| (it.text.clone(), it.reason.clone())).collect();
+        self.runs[self.current_index].rejected_actions = rejected;
         Ok(EditResult { kept, refused, chip: None })
-    }
-
-    /// Returns what a replay repeats. A scenario that waits for conditions is followed again, unless the learner has
-    /// changed it. Any other run, such as that of a link, is a list of actions, including those still to come.
-    fn lines_and_actions(&self) -> (Vec<Line>, PastActions) {
-        let is_timed = |line: &Line| matches!(line.trigger, Trigger::At(_) | Trigger::Before(_));
-        let lines = self.followed().map_or(&[][..], |script| &script.lines);
-        if self.is_untouched() && !lines.iter().all(is_timed) {
-            let none =
-                PastActions { cast: Cast::of(self), actions: VecDeque::new(), end: Time::ZERO };
-            return (self.timed_story().lines, none);
-        }
-
-        let mut source = self.copy();
-        if lines.iter().all(is_timed) {
-            source.follow_script(REPLAY_MAX);
-        }
-
-        // An action that the earlier setup rejected may apply again.
-        let mut past = PastActions::of(&source);
-        for RejectedAction { time, text, message, .. } in
-            self.runs[self.current_index].rejected_actions.iter().cloned()
-        {
-            let index = past.actions.partition_point(|it| it.action.time <= time);
-            let action = ScheduledAction { time, text, message };
-            past.actions.insert(index, PastAction { action, applied: None });
-        }
-        (Vec::new(), past)
     }
 }
 

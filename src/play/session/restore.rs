@@ -56,6 +56,19 @@ impl Session {
         Some(session)
     }
 
+    /// Makes the followed script's inputs the learner's `own` actions, if they are nothing else and all have been taken.
+    pub fn claim_actions(&mut self, own: &[RangeInclusive<usize>]) {
+        let lines = self.followed().map_or(&[][..], |it| &it.lines);
+        let count = lines.iter().filter(|it| it.act != Action::Stop).count();
+        let numbers = own.iter().cloned().flatten();
+        if count == 0 || self.inputs().len() != count || !numbers.eq(1..=count) {
+            return;
+        }
+
+        self.history_mut().attribute_inputs_to_learner(own);
+        self.runs[self.current_index].script_progress = None;
+    }
+
     fn extend_script(&mut self, script: &Script) {
         if self.followed().is_some_and(|it| it.lines.len() < script.lines.len()) {
             self.continue_with(script.clone());

@@ -97,7 +97,7 @@ impl Session {
     }
 
     /// Returns a session with only the current run, in which the future can be played without recording it here.
-    pub(crate) fn copy(&self) -> Session {
+    pub fn copy(&self) -> Session {
         Session {
             runs: vec![self.runs[self.current_index].clone()],
             current_index: 0,

@@ -222,6 +222,11 @@ impl Ledger {
         &self.step_changes
     }
 
+    /// Returns whether the system has been healthy at any time after its start.
+    pub(crate) fn has_worked(&self) -> bool {
+        self.has_worked
+    }
+
     /// Returns the current internal error, if any.
     pub fn error(&self) -> Option<&SystemError> {
         self.error.as_deref()
@@ -237,9 +242,12 @@ impl Ledger {
         self.observations.failures.spans()
     }
 
+    #[inline]
     pub(super) fn begin_step(&mut self) {
         self.step_changes.clear();
-        std::mem::swap(&mut self.step_changes, &mut self.pending_changes);
+        if !self.pending_changes.is_empty() {
+            std::mem::swap(&mut self.step_changes, &mut self.pending_changes);
+        }
     }
 
     pub(super) fn next_fault_id(&self) -> FaultId {

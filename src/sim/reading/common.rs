@@ -1,4 +1,4 @@
-//! The selector and the metrics that every lab has.
+//! The readings that every lab has.
 
 use crate::faults::FaultStage;
 use crate::world::Core;
@@ -10,8 +10,6 @@ pub struct Observers<'a> {
     pub requests: &'a RequestLog,
     /// The number of violated invariants.
     pub violations: usize,
-    /// Whether the service is failing.
-    pub has_failed: bool,
 }
 
 readings! {
@@ -32,15 +30,10 @@ readings! {
     metric count "requests late" => seen.count(Outcome::Late),
     /// The requests that have had no answer by their deadline.
     metric count "requests unanswered" => seen.count(Outcome::Unanswered),
-    /// The requests that were refused, or have had no answer by their deadline. During a failure, those that still
-    /// wait count too.
-    metric count "requests not served" => {
-        // Otherwise the run that rejects at once would seem to serve fewer.
-        let waiting = if seen.has_failed { seen.requests.waiting_for(Span::ZERO, core.now) } else { 0 };
-        seen.count(Outcome::Refused) + seen.count(Outcome::Unanswered) + u64::from(waiting)
-    },
+    /// The requests that were refused, or have had no answer by their deadline.
+    metric count "requests not served" [Outcomes { pending: "requests open" }] => seen.requests.history().not_served(),
     /// The mean time until a request has its answer or reaches its deadline.
-    metric time "mean wait" => {
+    metric time "mean wait" [Mean { sum: "total wait", count: "waits" }] => {
         let (waited, requests) = seen.requests.waited();
         Span(waited.us().checked_div(requests)?)
     },
@@ -49,7 +42,7 @@ readings! {
     /// The suspicions of a node that could answer.
     metric count "false suspicions" => core.ledger.observations.false_alarms.count(),
     /// The time from the latest fault to its detection.
-    metric time "time to notice" => {
+    metric time "time to notice" [Latest] => {
         let fault = core.ledger.faults().last()?;
         fault.reached(FaultStage::Detected)?.time.since(fault.introduced().time)
     },
@@ -61,6 +54,18 @@ readings! {
     metric count "faults" => core.ledger.faults().count(),
     /// The invariants that have been violated.
     metric count "violations" => seen.violations,
+
+    /// The requests that have no answer yet, and have not reached their deadline.
+    fact count "requests open" [Latest] => seen.requests.waiting_for(Span::ZERO, core.now),
+    /// The sum of the times until each request had its answer or reached its deadline.
+    fact time "total wait" => seen.requests.waited().0,
+    /// The requests that are part of the total wait.
+    fact count "waits" => seen.requests.waited().1,
+    /// The system has served a request, or has been healthy while no request has failed.
+    fact flag "has-worked" => {
+        let totals = seen.requests.history().totals();
+        totals.served() > 0 || totals.harmed() == 0 && core.ledger.has_worked()
+    },
 }
 
 impl Observers<'_> {

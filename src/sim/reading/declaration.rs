@@ -13,7 +13,8 @@
 /// | `fact flag "name"`, `fact text "name"`, `fact nodes "name"` | `bool`, a string, or any number of nodes |
 ///
 /// A fact may have parameters of the types `NodeId`, `&[NodeId]`, `u64` and `&str`. A reading has no value while its
-/// `if` is false, or if a `?` in its code meets `None`.
+/// `if` is false, or if a `?` in its code meets `None`. A number that is not a running total names its
+/// [`Aggregation`](crate::Aggregation) after its name: `metric time "last delay" [Latest]`.
 ///
 /// ```
 /// use faultline_sim::{Fact, Readings, Span, readings};
@@ -60,7 +61,7 @@ macro_rules! readings {
         |$spec:ident: &$spec_type:ty, $world:ident: &$world_type:ty|
         $(
             $(#[doc = $means:literal])+
-            $kind:ident $($unit:ident)? $name:literal $(in $things:literal)?
+            $kind:ident $($unit:ident)? $name:literal $(in $things:literal)? $([$($aggregation:tt)+])?
             $(($($parameter:ident: $parameter_type:ty),+))? $(if $guard:expr)? => $code:expr,
         )*
     ) => {
@@ -74,6 +75,7 @@ macro_rules! readings {
             kind: $crate::readings!(@kind $kind),
             unit: $crate::readings!(@unit $kind $($unit)? $($things)?),
             parameters: &[$($(<$parameter_type as $crate::reading::expansion::Parameter>::UNIT),+)?],
+            aggregation: [$($crate::Aggregation::$($aggregation)+,)? $crate::Aggregation::Total][0],
         }),*];
 
         impl$(<$protocol: $bound>)? $crate::Readings<$world_type> for $spec_type {

@@ -22,6 +22,29 @@ pub struct Reading {
     pub unit: Unit,
     /// The types of the arguments.
     pub parameters: &'static [Unit],
+    /// How a comparison takes a number over a part of the run.
+    pub aggregation: Aggregation,
+}
+
+/// The rule for a numeric reading's value over a part of a run. The texts are the names of other readings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Aggregation {
+    /// A running total, whose growth counts.
+    Total,
+    /// A total of outcomes. The cases whose outcome is not known yet are shown beside it.
+    Outcomes {
+        /// The number of those cases.
+        pending: &'static str,
+    },
+    /// The growth of one total, divided by that of another.
+    Mean {
+        /// The sum of the values.
+        sum: &'static str,
+        /// The number of the values.
+        count: &'static str,
+    },
+    /// The present value.
+    Latest,
 }
 
 /// The purpose of a [`Reading`]. A reading of any kind can be used wherever a value is wanted.

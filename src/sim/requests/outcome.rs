@@ -111,6 +111,8 @@ pub const INTERVALS_MAX: usize = 256;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestHistory {
     totals: OutcomeCounts,
+    /// Number of requests that were first counted as unanswered, and then as late or wrong.
+    answered_after_deadline: u64,
     interval_width: Span,
     intervals: Rc<Vec<OutcomeCounts>>,
     pub(super) goal_window: Option<Span>,
@@ -119,7 +121,13 @@ pub struct RequestHistory {
 impl Default for RequestHistory {
     fn default() -> RequestHistory {
         let (totals, intervals) = Default::default();
-        RequestHistory { totals, interval_width: Span::from_ms(50), intervals, goal_window: None }
+        RequestHistory {
+            totals,
+            answered_after_deadline: 0,
+            interval_width: Span::from_ms(50),
+            intervals,
+            goal_window: None,
+        }
     }
 }
 
@@ -154,9 +162,19 @@ impl RequestHistory {
         self.totals.add(outcome, count);
     }
 
+    /// Returns the number of requests that were refused, or had no answer by their deadline. It never falls.
+    pub fn not_served(&self) -> u64 {
+        self.totals[Outcome::Refused]
+            + self.totals[Outcome::Unanswered]
+            + self.answered_after_deadline
+    }
+
     /// Changes the outcome of requests that were counted as unanswered at `time`.
     pub(super) fn reclassify(&mut self, time: Time, outcome: Outcome, count: u64) {
         self.totals.remove(Outcome::Unanswered, count);
+        if outcome != Outcome::Refused && outcome != Outcome::Unanswered {
+            self.answered_after_deadline += count;
+        }
         self.interval_at_mut(time).remove(Outcome::Unanswered, count);
         self.add(time, outcome, count);
     }

@@ -2,10 +2,9 @@
 
 use yew::prelude::{Callback, Html, classes, html};
 
-use faultline_kit::Lab;
+use faultline_kit::{Lab, catalogue};
 use faultline_play::Session;
 use faultline_play::analysis::compare::Question;
-use faultline_play::analysis::compare::pairs::available_pairs;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
@@ -77,7 +76,7 @@ impl WhatIf {
     fn render_pairs(&self) -> Html {
         let mut sides = self.questions.iter().flat_map(|(_, question)| &question.sides);
         let has_question = sides.any(|it| it.lab != self.lab.id);
-        let pairs = available_pairs().filter(|it| it.labs.contains(&self.lab.id) && !has_question);
+        let pairs = catalogue::pairs().filter(|it| it.labs.contains(&self.lab.id) && !has_question);
 
         html! {
             for pair in pairs {

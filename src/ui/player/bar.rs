@@ -43,7 +43,7 @@ impl Player {
         let scenarios = match self.controller.runs().kind {
             ComparisonKind::Labs(pair) => {
                 let hash =
-                    |id: &str| compare_hash(pair.id, &[("story".to_string(), id.to_string())]);
+                    |id: &str| compare_hash(pair.name.id, &[("story".to_string(), id.to_string())]);
                 let is_chosen = |id| comparison_state.request.story == Some(id);
                 pair.stories
                     .iter()

@@ -17,6 +17,10 @@ const FRAME_HEIGHT: u32 = 900;
 /// Real time for which runs are prepared between two renders, in milliseconds.
 const PREPARATION_MS: f64 = 45.0;
 
+/// Real time for which the dots are measured at once, in milliseconds: in a paused comparison, and between two frames.
+const LUCK_MS: f64 = 30.0;
+const LUCK_IN_PLAYBACK_MS: f64 = 5.0;
+
 /// The room that a window has for compared runs.
 #[derive(Clone, Copy, PartialEq)]
 pub enum ComparisonRoom {
@@ -57,6 +61,10 @@ impl ComparisonRoom {
 impl Player {
     /// Handles a comparison message, downloading the comparison chunk first if necessary.
     pub fn handle_comparison(&mut self, msg: ComparisonMsg) {
+        if matches!(msg, ComparisonMsg::MeasureLuck) {
+            return self.measure_luck();
+        }
+
         self.redraw = Redraw::All;
         let is_one_run = self.controller.comparison().is_none() && self.session(0).runs().len() < 2;
         let mut chunks: Vec<&'static dyn AnyChunk> = vec![&COMPARE];
@@ -94,12 +102,30 @@ impl Player {
     fn send_and_prepare(&mut self, msg: ComparisonMsg) {
         let until = browser::now_ms() + PREPARATION_MS;
         if !matches!(msg, ComparisonMsg::RunTimeSlice) {
+            self.write_pending_url();
             self.url_state.mark_stale();
         }
 
         self.send(0, (COMPARE.get().message)(msg));
         while self.controller.is_preparing() && browser::now_ms() < until {
             self.send(0, (COMPARE.get().message)(ComparisonMsg::RunTimeSlice));
+        }
+    }
+
+    /// Replays the actions with other seeds, for as long as neither a frame nor a press has to wait.
+    fn measure_luck(&mut self) {
+        let is_playing = self.controller.playback().is_playing();
+        let until = browser::now_ms() + if is_playing { LUCK_IN_PLAYBACK_MS } else { LUCK_MS };
+        self.luck_timer = None;
+
+        loop {
+            self.send(0, (COMPARE.get().message)(ComparisonMsg::MeasureLuck));
+            if !self.controller.is_measuring_luck() {
+                return self.luck_timer = None;
+            }
+            if browser::now_ms() >= until {
+                return;
+            }
         }
     }
 

@@ -3,19 +3,20 @@
 use yew::prelude::{Context, Html, MouseEvent, classes, html};
 
 use faultline_controller::ComparisonState;
-use faultline_play::analysis::compare::{ComparisonKind, NOT_APPLICABLE, story_for};
+use faultline_play::analysis::compare::{ComparisonKind, NOT_APPLICABLE, ScoreRow};
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::markup::AuthorText;
-use faultline_sim::language::translate;
-use faultline_sim::{Time, tr};
+use faultline_sim::language::{join_sentences, translate};
+use faultline_sim::{Time, tr, trn};
 
 use crate::highlight;
 use crate::number::decimal;
-use crate::state::{Layout, Msg, PlaybackMsg, SelectionMsg};
+use crate::state::{Layout, Msg, PlaybackMsg, SelectionMsg, with_run_name};
 use crate::widgets::Icon;
 
 use super::Player;
 use super::comparison::ComparisonRoom;
+use super::dots::DotRow;
 use super::page::render_claim;
 
 impl Player {
@@ -24,7 +25,7 @@ impl Player {
         let count = self.views.len();
         let is_phone = self.window_state.layout == Layout::Phone;
         let runs = self.controller.runs();
-        let is_what_if = runs.is_replay()
+        let is_what_if = runs.is_replay() && !runs.compares_edit()
             || runs.question().is_some() && comparison_state.request.story.is_none();
         let has_tables = self.panels.is_side_panel_open || !is_what_if;
         let is_shown =
@@ -77,7 +78,7 @@ impl Player {
         let about = match (runs.kind, request.story) {
             // A story's result may not hold once the user has changed the runs.
             (ComparisonKind::Labs(pair), Some(id)) if !runs.can_undo() => {
-                Some(story_for(pair, Some(id)).shows)
+                pair.story(id).map(|it| it.shows)
             }
             _ => None,
         };
@@ -89,12 +90,18 @@ impl Player {
         } else if let Some(result) = runs.design_result() {
             html! { <p class="compare-result">{ result }</p> }
         } else {
-            let is_score = score.rows.iter().any(|row| row.values.iter().all(Option::is_some));
+            let is_score = score.rows.iter().any(ScoreRow::is_measured) && !score.has_invalid_run;
+            let luck =
+                comparison_state.dots().filter(|it| it.time <= runs.clock()).map(|it| &it.sentence);
+            let redirected =
+                (runs.is_replay() || runs.question().is_some()).then_some(&score.redirected);
+            let remarks = [luck, Some(&score.departure), redirected].into_iter().flatten();
+            let remarks: Vec<&String> = remarks.filter(|it| !it.is_empty()).collect();
             html! { <>
                 <p class={classes!("compare-result", is_score.then_some("is-score"))}>{ &score.sentence }</p>
                 if !score.skipped.is_empty() { <p class="compare-skipped">{ &score.skipped }</p> }
-                if !score.redirected.is_empty() && runs.question().is_some() {
-                    <p class="compare-about">{ &score.redirected }</p>
+                if self.has_dots() || !remarks.is_empty() {
+                    <p class="compare-about remarks">{ join_sentences(&remarks) }</p>
                 }
             </> }
         };
@@ -129,10 +136,12 @@ impl Player {
         html! {
             <div class="compare-switch" role="group" aria-label={tr!("The run in the picture")}>
                 for (side, run) in self.controller.runs().sides().iter().enumerate() {
-                    <button type="button" aria-pressed={(side == shown).to_string()}
+                    // A click anywhere on the card counts as one on its button.
+                    <div class={classes!((side == shown).then_some("shown"))}
                         onclick={self.dispatch(side).reform(|_| Msg::from(SelectionMsg::SelectRun))}>
-                        <b>{ &run.name }</b>{ " " }{ render_score(comparison_state, side) }
-                    </button>
+                        <button type="button" aria-pressed={(side == shown).to_string()}><b>{ &run.name }</b></button>
+                        { self.render_score(comparison_state, side) }
+                    </div>
                 }
             </div>
         }
@@ -170,7 +179,7 @@ impl Player {
                 <header class="compare-side-head">
                     <h2 title={AuthorText::new(&run.what).to_plain()}>{ &run.name }</h2>
                     <p class="compare-headline">{ render_claim(self.controller.display(side).headline.get()) }</p>
-                    if !self.has_switch() { { render_score(comparison_state, side) } }
+                    if !self.has_switch() { { self.render_score(comparison_state, side) } }
                 </header>
                 if self.controller.runs().designs().is_some() {
                     <ul class="compare-lines" tabindex="0" aria-label={tr!("Lines that only this design has")}>
@@ -199,18 +208,38 @@ impl Player {
             </section>
         }
     }
-}
 
-/// Renders the measures of one run as large numbers.
-fn render_score(comparison_state: &ComparisonState, side: usize) -> Html {
-    html! {
-        <span class="score">
-            for row in &comparison_state.score.rows {
-                <span class={classes!(row.is_highest(side).then_some("is-highest"))}>
-                    <span>{ &row.title }</span>{ " " }<b class="number">{ &row.texts[side] }</b>{ " " }
-                </span>
-            }
-        </span>
+    /// Returns whether the runs replay the learner's own, and so can be repeated with other seeds.
+    fn has_dots(&self) -> bool {
+        self.controller.has_suspended_lab() && self.controller.runs().is_replay()
+    }
+
+    /// Renders the measures of one run as large numbers, each above its dots.
+    fn render_score(&self, comparison_state: &ComparisonState, side: usize) -> Html {
+        let runs = self.controller.runs();
+        let is_due = |time: Time| time <= runs.clock() || self.controller.is_preparing();
+        let dots = comparison_state.dots().filter(|it| is_due(it.time));
+        let shown = runs.alternative().map_or(0, |it| it.draw);
+
+        html! {
+            <span class={classes!("score", self.has_dots().then_some("has-dots"))}>
+                for (index, row) in comparison_state.score.rows.iter().enumerate() {
+                    <span class={classes!(row.is_highest(side).then_some("is-highest"))}>
+                        <span>
+                            { &row.title }
+                            if let count @ 1.. = row.waiting[side] {
+                                { " " }<small>{ trn!(count, "+{count} waiting", "+{count} waiting") }</small>
+                            }
+                        </span>
+                        { " " }<b class="number">{ &row.texts[side] }</b>{ " " }
+                        if let Some(dots) = dots.and_then(|it| it.rows.get(index)?.get(side)) {
+                            <DotRow dots={dots.clone()} {shown} dispatch={self.dispatch(0)}
+                                name={with_run_name(&runs.sides()[side].name, &row.title)} />
+                        }
+                    </span>
+                }
+            </span>
+        }
     }
 }
 

@@ -16,7 +16,7 @@ use crate::chunk::{lazy_render, lazy_view};
 use crate::fault_search::FAULT_SEARCH;
 use crate::number::decimal;
 use crate::order_search::ORDER_SEARCH;
-use crate::seeds::SEEDS;
+use crate::seeds::{OpenedRun, SEEDS};
 use crate::settings::Theme;
 use crate::share::{DeckSources, SHARE, ShareData, script_for_slides};
 use crate::stage::Legend;
@@ -113,7 +113,7 @@ impl Player {
             Dialog::ChangeSettings => html! { <ChangeSettings setup={own_setup()} {dispatch} /> },
             Dialog::Variants => render_variants(&own_setup(), &dispatch),
             Dialog::Seeds => {
-                let story = session.story().to_string();
+                let run = OpenedRun(Rc::new(session.copy()));
                 let is_manual = session.is_network_manual();
                 lazy_view(vec![&SEEDS], move || {
                     html! { <>
@@ -122,7 +122,7 @@ impl Player {
                                 { tr!("You are the network, so every run repeats the same moves and then waits. To see what chance does, set the network to “Automatic” first.") }
                             </p>
                         }
-                        { (SEEDS.get().view)(story.clone(), lab, dispatch.clone()) }
+                        { (SEEDS.get().view)(run.clone(), lab, dispatch.clone()) }
                     </> }
                 })
             }

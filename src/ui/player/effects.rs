@@ -88,6 +88,12 @@ impl Player {
                 let on_time = move || dispatch.emit(Msg::Comparison(ComparisonMsg::RunTimeSlice));
                 self.slice_timer = Some(Timeout::new(0, on_time));
             }
+            Effect::RequestLuckSlice if self.luck_timer.is_some() => {}
+            Effect::RequestLuckSlice => {
+                let dispatch = self.dispatch(0);
+                let on_time = move || dispatch.emit(Msg::Comparison(ComparisonMsg::MeasureLuck));
+                self.luck_timer = Some(Timeout::new(0, on_time));
+            }
             Effect::Announce(text) => self.announcement = (self.announcement.0 + 1, text.into()),
             Effect::Focus(target) => self.focus_after_render(target),
             Effect::Navigate(route) => navigate(&route),
@@ -138,8 +144,10 @@ impl Player {
 
     fn resume_lab(&mut self) {
         self.slice_timer = None;
-        let Some((views, panels)) = self.suspended_lab.take() else { return };
-        // A change of language discards the lab's views.
+        self.luck_timer = None;
+        // A lab has no views if a link has opened it beneath the comparison, or if the language has changed since.
+        let (views, panels) =
+            self.suspended_lab.take().unwrap_or_else(|| (Vec::new(), Panels::new(self.session(0))));
         self.views = if views.is_empty() { RunView::of_each(&self.controller) } else { views };
         self.panels = panels;
     }

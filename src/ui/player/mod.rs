@@ -23,6 +23,7 @@ mod comparison;
 mod comparison_page;
 mod design;
 mod dialogs;
+mod dots;
 mod effects;
 mod hands;
 mod hosting;
@@ -86,9 +87,10 @@ pub struct Player {
     /// The last announcement, with a counter, so that a repeated text is announced again.
     announcement: (u64, AttrValue),
     announcement_level: Level,
-    /// The requests for a frame and for a comparison's next time slice. Dropping one cancels it.
+    /// The requests for a frame and for a comparison's next time slices. Dropping one cancels it.
     animation_frame: Option<AnimationFrame>,
     slice_timer: Option<Timeout>,
+    luck_timer: Option<Timeout>,
     /// How much the current message has changed so far.
     redraw: Redraw,
     window_state: WindowState,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use faultline_controller::{
-    Controller, Effect, Environment, Host, LabRequest, Message, StoryRequest,
+    Controller, Effect, Environment, Host, LabRequest, Message, Preferences, SavedRun, StoryRequest,
 };
 use faultline_kit::Lab;
 use faultline_play::analysis::compare::{self, Runs};
@@ -48,7 +48,9 @@ type OpenComparisonFn =
 
 type OpenControllerFn = fn(
     &compare::ComparisonRequest,
+    Vec<SavedRun>,
     Option<Rc<dyn Host>>,
+    Preferences,
     Environment,
 ) -> Result<(Controller, Vec<Effect>), String>;
 
@@ -182,8 +184,16 @@ impl Player {
                 Controller::open_lab(&request, host, stored_preferences(), environment)
             }
             OpenRequest::Comparison(request) => {
-                (COMPARE.get().open_controller)(request, host, environment)
-                    .unwrap_or_else(|why| panic!("these runs were checked before: {why}"))
+                let own = request.own.as_ref().filter(|_| host.is_none());
+                let saved_runs = own.map(|it| saved_runs::load(it.lab)).unwrap_or_default();
+                (COMPARE.get().open_controller)(
+                    request,
+                    saved_runs,
+                    host,
+                    stored_preferences(),
+                    environment,
+                )
+                .unwrap_or_else(|why| panic!("these runs were checked before: {why}"))
             }
         };
 
@@ -220,6 +230,7 @@ impl Player {
             announcement_level: settings.announcement_level,
             animation_frame: None,
             slice_timer: None,
+            luck_timer: None,
             redraw: Redraw::Nothing,
             window_state: WindowState::new(settings, &dispatch[0]),
             saved_screen_layout: None,

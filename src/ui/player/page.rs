@@ -214,6 +214,9 @@ impl Player {
                     title={text.to_string()}
                 >
                     { render_claim(headline) }
+                    if let Some(share) = self.controller.arrival_progress() {
+                        { " " }<progress value={crate::number::decimal(share, 2)} aria-label={text.to_string()} />
+                    }
                 </p>
                 if self.controller.story_caption().is_none() {
                     { render_count(&view.count, &view.scene.service) }

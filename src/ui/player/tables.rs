@@ -124,7 +124,7 @@ impl Player {
                 </div>
                 if let Some(sweep) = &comparison_state.sweep {
                     { render_aspect_table(
-                        pair.labs.into_iter().map(|id| find_listing(id).map_or(id, |it| translate(it.title))),
+                        pair.name.labs.into_iter().map(|id| find_listing(id).map_or(id, |it| translate(it.title))),
                         &sweep.table()
                     ) }
                 }

@@ -19,6 +19,8 @@ impl Player {
         let is_phone = self.window_state.layout == Layout::Phone;
         let is_compact =
             self.views.len() > 1 && self.window_state.comparison_room != ComparisonRoom::Full;
+        let has_own_faults =
+            self.controller.comparison().is_some_and(|it| it.have_different_faults);
         let sides = self.controller.runs().sides().iter().zip(&self.views).enumerate();
         let runs: Vec<_> = sides
             .map(|(side, (run, view))| RunLanes {
@@ -28,6 +30,7 @@ impl Player {
                 faults: view.panel_data.faults.clone(),
                 count: view.count,
                 is_compact,
+                has_own_faults,
                 dispatch: self.dispatch(side),
             })
             .collect();
@@ -101,7 +104,9 @@ impl Player {
         }
 
         let is_prepared = self.controller.comparison().is_some()
-            && (!self.controller.runs().is_replay() || self.host.is_some());
+            && (!self.controller.runs().is_replay()
+                || self.controller.runs().compares_edit()
+                || self.host.is_some());
         let excerpt_end = self.controller.options().excerpt.map(|[.., end]| end);
         let compared = is_prepared.then_some(self.clock.simulated_until).or(excerpt_end);
 

@@ -37,6 +37,8 @@ pub struct UrlState {
     pub adds_history_entry: bool,
     /// The URL hash that this player last read or wrote.
     own_hash: String,
+    /// Whether that hash describes a comparison.
+    has_comparison: bool,
     /// The state of each run that the URL currently encodes.
     encoded_runs: Vec<RunSummary>,
     /// The run that was shown when the others were last stored.
@@ -78,6 +80,7 @@ impl UrlState {
             display_options: Look::default(),
             adds_history_entry: false,
             own_hash: browser::hash(),
+            has_comparison: controller.comparison().is_some(),
             encoded_runs: RunSummary::of_each(controller),
             stored_run: None,
             update_timer: None,
@@ -102,7 +105,10 @@ impl UrlState {
 impl Player {
     /// Schedules a URL update if the runs have changed. Does nothing if a host controls the player.
     pub fn sync_url(&mut self) {
-        if self.host.is_some() || self.controller.is_preparing() {
+        if self.host.is_some()
+            || self.controller.is_preparing()
+            || self.controller.arrival_progress().is_some()
+        {
             return;
         }
 
@@ -154,13 +160,17 @@ impl Player {
 
         let begun = browser::now_ms();
         if let Some(hash) = self.current_url_hash() {
-            if std::mem::take(&mut self.url_state.adds_history_entry) {
+            // The browser's Back returns from a comparison to its lab.
+            let opens_comparison =
+                self.controller.has_suspended_lab() && !self.url_state.has_comparison;
+            if std::mem::take(&mut self.url_state.adds_history_entry) || opens_comparison {
                 browser::push_hash(&hash);
                 self.url_state.stored_run = None;
             } else {
                 browser::replace_hash(&hash);
             }
             self.url_state.own_hash = browser::hash();
+            self.url_state.has_comparison = self.controller.comparison().is_some();
             self.url_state.encoded_runs = RunSummary::of_each(&self.controller);
             self.store_other_runs();
             self.url_state.last_update_ms = browser::now_ms() - begun;
@@ -169,9 +179,9 @@ impl Player {
 
     /// Stores the runs that the URL leaves out. They change only when another run is shown.
     fn store_other_runs(&mut self) {
-        let shown = self.controller.runs().has_single_side().then(|| self.session(0).run_id());
+        let shown = self.controller.own_session().map(|it| it.run_id());
         if std::mem::replace(&mut self.url_state.stored_run, shown) != shown {
-            saved_runs::store(&shown.map_or_else(Vec::new, |_| self.controller.saved_runs()));
+            saved_runs::store(&self.controller.saved_runs());
         }
     }
 

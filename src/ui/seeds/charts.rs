@@ -116,9 +116,7 @@ fn distribution_shape(index: usize, shape: &Shape) -> Html {
 /// Returns the display name of a measure. A metric is shown by its label, as in the Charts panel.
 pub(super) fn measure_label(batch: &Batch, measure: &Measure) -> String {
     match &measure.window {
-        Window::Run | Window::SinceBaseline => {
-            translate(measure.label(batch.setups()[0].lab())).into()
-        }
+        Window::Run => translate(measure.label(batch.setups()[0].lab())).into(),
         Window::Between(from, to) => {
             // Translators: the time between two moments of a run, as in "failure to recovered".
             tr!("{earlier} to {later}", earlier = moment_label(from), later = moment_label(to))

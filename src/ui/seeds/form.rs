@@ -3,7 +3,9 @@
 use faultline_kit::{Lab, Setup, Study};
 use faultline_play::Limits;
 use faultline_play::analysis::batch::{Batch, Sweep};
+use faultline_play::analysis::compare::Question;
 use faultline_play::analysis::measure::Measure;
+use faultline_play::replay::PastActions;
 use faultline_play::script::{self, values};
 use faultline_sim::tr;
 use yew::prelude::Event;
@@ -49,8 +51,14 @@ impl FormValues {
         FormValues { seeds, other_setups, sweep: field("across"), script: field("script") }
     }
 
-    /// Builds the batch. It records the standard measures, plus those that the study needs.
-    pub fn to_batch(&self, lab: &'static Lab, study: Option<&Study>) -> Result<Batch, String> {
+    /// Builds the batch. It records the standard measures, plus those of the lab's questions and of the study. If there
+    /// are `actions`, each run replays them.
+    pub fn to_batch(
+        &self,
+        lab: &'static Lab,
+        study: Option<&Study>,
+        actions: Option<&PastActions>,
+    ) -> Result<Batch, String> {
         let seeds = values::whole(&self.seeds).map_err(|why| tr!("number of seeds: {why}"))?;
         let script = script::read_with(&self.script, &[lab]).map_err(|why| format!("{why}"))?;
         let mut others: Vec<Setup> = Vec::new();
@@ -68,8 +76,10 @@ impl FormValues {
         }
 
         let mut measures = Measure::offered(&script)?;
-        for name in study.iter().flat_map(|study| study.against.into_iter().chain([study.measure]))
-        {
+        let asked = Question::all(lab).into_iter().flat_map(|it| it.measures);
+        let studied =
+            study.iter().flat_map(|study| study.against.into_iter().chain([study.measure]));
+        for name in asked.map(|(it, _)| it.reading.name).chain(studied) {
             let measure = Measure::read(name, lab)?;
             if !measures.contains(&measure) {
                 measures.push(measure);
@@ -82,6 +92,10 @@ impl FormValues {
             let sweep = Sweep::read(&self.sweep, lab)?;
             Batch::swept(script, others, sweep, measures, seeds, Limits::default())
         };
-        batch.map_err(|why| why.message)
+        let batch = batch.map_err(|why| why.message)?;
+        Ok(match actions {
+            Some(actions) => batch.replaying(actions),
+            None => batch,
+        })
     }
 }

@@ -15,20 +15,21 @@ use super::RunLanes;
 /// Maximum number of bars and marks in a lamp's menu.
 const LISTED_MAX: usize = 6;
 
-/// Renders the lamps of all runs. The runs share the first lamp.
+/// Renders the lamps of all runs. Runs with the same faults share the first lamp.
 pub fn render_lamps(runs: &[RunLanes]) -> Html {
     html! {
         <div class="lamps" id="region-strip" tabindex="-1" role="group" aria-label={tr!("From fault to recovery")}>
-            { render_lamp(&runs[0], Lane::Fault) }
+            if !runs[0].has_own_faults { { render_lamp(&runs[0], Lane::Fault) } }
             for run in runs {
                 if run.name.is_empty() {
                     { render_lamp(run, Lane::Error) }{ render_lamp(run, Lane::Failure) }
                 } else {
-                    <div class="run-lamps">
+                    <div class={classes!("run-lamps", run.has_own_faults.then_some("own-faults"))}>
                         <div class="who">
                             <b title={run.name.clone()}>{ run.name.clone() }</b>
                             { render_count(&run.count, &run.scene.service) }
                         </div>
+                        if run.has_own_faults { { render_lamp(run, Lane::Fault) } }
                         { render_lamp(run, Lane::Error) }{ render_lamp(run, Lane::Failure) }
                     </div>
                 }

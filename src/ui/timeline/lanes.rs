@@ -3,7 +3,8 @@
 use yew::prelude::{AttrValue, Callback, Classes, Html, MouseEvent, classes, html};
 
 use faultline_controller::Shared;
-use faultline_diagrams::lanes::{Bar, fault_rows};
+use faultline_diagrams::lanes::{Bar, fault_rows, place, place_in_rows};
+use faultline_diagrams::timeline::TimeScale;
 use faultline_kit::Lab;
 use faultline_play::analysis::causes::CauseQuestion;
 use faultline_play::explain::faults::Fault;
@@ -22,6 +23,8 @@ pub const FAULT_HEIGHT: f64 = 50.0;
 const ERROR_HEIGHT: f64 = 24.0;
 /// The same two, where compared runs have little room.
 const COMPACT_HEIGHTS: (f64, f64) = (36.0, 10.0);
+/// The single row of faults that each run has, if their faults differ.
+const OWN_FAULTS_HEIGHT: f64 = 20.0;
 pub const FAILURE_HEIGHT: f64 = 28.0;
 /// The lower part of the lane of failures, which has the requests.
 pub const REQUESTS_HEIGHT: f64 = 9.0;
@@ -37,6 +40,8 @@ pub struct RunLanes {
     pub count: UserCount,
     /// Whether errors are only a strip, and the actions have no markers.
     pub is_compact: bool,
+    /// Whether each run has a lane of faults, and not only the first.
+    pub has_own_faults: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -51,14 +56,28 @@ impl RunLanes {
     }
 
     fn fault_and_error_heights(&self) -> (f64, f64) {
-        if self.is_compact { COMPACT_HEIGHTS } else { (FAULT_HEIGHT, ERROR_HEIGHT) }
+        let (fault, error) =
+            if self.is_compact { COMPACT_HEIGHTS } else { (FAULT_HEIGHT, ERROR_HEIGHT) };
+        (if self.has_own_faults { OWN_FAULTS_HEIGHT } else { fault }, error)
     }
 
-    /// Returns the top of a lane of the run with this index. All runs share the lane of faults.
+    /// Places the bars on a scale that is `width` wide.
+    pub fn bars(&self, scale: TimeScale, width: f64) -> Vec<Bar<'_>> {
+        let lanes = self.lanes();
+        if self.has_own_faults {
+            place_in_rows(&lanes, scale, width, 1)
+        } else {
+            place(&lanes, scale, width)
+        }
+    }
+
+    /// Returns the top of a lane of the run with this index. Runs with the same faults share that lane.
     pub fn lane_top(&self, lane: Lane, run: usize) -> f64 {
         let (fault, error) = self.fault_and_error_heights();
-        let first = fault + (error + FAILURE_HEIGHT) * run as f64;
+        let own = if self.has_own_faults { fault } else { 0.0 };
+        let first = fault + (own + error + FAILURE_HEIGHT) * run as f64;
         match lane {
+            Lane::Fault if self.has_own_faults => first - fault,
             Lane::Fault => 0.0,
             Lane::Error => first,
             Lane::Failure => first + error,
@@ -68,7 +87,8 @@ impl RunLanes {
     /// Renders the bars of the run with this index, as a list in the order of time.
     pub fn render_bars(&self, bars: &[Bar<'_>], run: usize) -> Html {
         let (fault_height, error_height) = self.fault_and_error_heights();
-        let row_height = fault_height / fault_rows(bars) as f64;
+        let rows = if self.has_own_faults { 1 } else { fault_rows(bars) };
+        let row_height = fault_height / rows as f64;
         let item = |bar: &Bar<'_>| {
             let entry = bar.summary();
             let lane = entry.subject.lane();
@@ -100,9 +120,11 @@ impl RunLanes {
             }
         };
 
+        let is_drawn =
+            |it: &&Bar<'_>| run == 0 || self.has_own_faults || it.subject().lane() != Lane::Fault;
         html! {
             <ol class="bars" aria-label={with_run_name(&self.name, tr!("From fault to recovery"))}>
-                { for bars.iter().filter(|it| run == 0 || it.subject().lane() != Lane::Fault).map(item) }
+                { for bars.iter().filter(is_drawn).map(item) }
             </ol>
         }
     }

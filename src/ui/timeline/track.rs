@@ -5,7 +5,6 @@ use std::fmt::Write;
 use web_sys::Element;
 use yew::prelude::*;
 
-use faultline_diagrams::lanes::place;
 use faultline_diagrams::timeline::TimeScale;
 use faultline_play::analysis::compare::Move;
 use faultline_play::explain::faults::lanes::Lane;
@@ -91,9 +90,9 @@ pub fn Track(props: &TrackProps) -> Html {
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
     let unit = browser::text_scale();
     let scale = props.scale;
-    let height = props.runs[0].lane_top(Lane::Error, props.runs.len()) + AXIS_HEIGHT;
-    let bars: Vec<_> =
-        props.runs.iter().map(|it| place(&it.lanes(), scale, width / unit)).collect();
+    let height =
+        props.runs[0].lane_top(Lane::Failure, props.runs.len() - 1) + FAILURE_HEIGHT + AXIS_HEIGHT;
+    let bars: Vec<_> = props.runs.iter().map(|it| it.bars(scale, width / unit)).collect();
     html! {
         <div
             class="track"
@@ -106,7 +105,7 @@ pub fn Track(props: &TrackProps) -> Html {
             { render_track_svg(props, width / unit, height) }
             { render_scrubber(props) }
             <>{ for props.runs.iter().enumerate().map(|(index, run)| run.render_bars(&bars[index], index)) }</>
-            if !props.runs[0].is_compact {
+            if !props.runs[0].is_compact && !props.runs[0].has_own_faults {
                 { props.markers.render(
                     scale,
                     width,
@@ -157,8 +156,9 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     // A rule above each lane but the first.
     let mut rules = String::new();
     for run in 0..props.runs.len() {
-        for lane in [Lane::Error, Lane::Failure] {
-            let _ = write!(rules, "M0 {}H{}", props.runs[0].lane_top(lane, run), px(width));
+        let tops = Lane::ALL.map(|lane| props.runs[0].lane_top(lane, run));
+        for top in tops.into_iter().filter(|it| *it > 0.0) {
+            let _ = write!(rules, "M0 {top}H{}", px(width));
         }
     }
 

@@ -288,8 +288,9 @@ pub fn measure_main_pages() -> Vec<(String, f64)> {
     results
 }
 
-/// Asks each core lab's first question after its first suggested fault. Returns the time until both runs are painted and
-/// the longest time between two frames until then, after 60 and after 600 simulated seconds, and then their frames.
+/// Asks each core lab's first question after its first suggested fault. Returns the time until both runs are painted, the
+/// further time until their dots are, and the longest time between two frames in each of the two, after 10, 60 and 600
+/// simulated seconds. Then returns their frames.
 pub fn measure_what_if() -> Vec<(String, f64)> {
     let measure = |(lab, seconds): (&str, u32)| {
         let page = Page::open_with_motion(&format!("#/lab/{lab}"));
@@ -306,27 +307,34 @@ pub fn measure_what_if() -> Vec<(String, f64)> {
 
         page.click("What if…");
         let times = to_f64_vec(&page.eval_async(
-            "const begin = performance.now();
-             let last = begin, longest = 0;
-             document.querySelector('.questions .item').click();
-             const wait = () => requestAnimationFrame(() => setTimeout(() => {
-               const now = performance.now();
-               longest = Math.max(longest, now - last);
-               last = now;
-               document.querySelector('[data-preparing=false]') ? done([now - begin, longest]) : wait();
-             }));
-             wait();",
+            "const until = (isDone) => new Promise((resolve) => {
+               const begin = performance.now();
+               let last = begin, longest = 0;
+               const wait = () => requestAnimationFrame(() => setTimeout(() => {
+                 const now = performance.now();
+                 longest = Math.max(longest, now - last);
+                 last = now;
+                 isDone() ? resolve([now - begin, longest]) : wait();
+               }));
+               wait();
+             });
+             const hasDots = () => document.querySelector('.dots') ||
+               document.querySelector('.remarks').textContent.includes('too long');
+             until(() => document.querySelector('[data-preparing=false]'))
+               .then(async (pair) => done([...pair, ...await until(hasDots)]));
+             document.querySelector('.questions .item').click();",
         ));
 
         let name = format!("what-if/{lab}/{seconds}s");
-        let waits = ["ready", "longest-block"].into_iter().zip(times);
+        let waits =
+            ["ready", "longest-block", "dots", "longest-block-of-dots"].into_iter().zip(times);
         let waits = waits.map(|(part, ms)| (format!("page/{name}/{part}"), ms * 1e6)).collect();
         page.click("Play");
         [waits, measure_work(&page, &name)].concat()
     };
 
     let labs = ["bully", "raft", "breaker", "retry", "shed", "detectors"];
-    labs.into_iter().flat_map(|lab| [(lab, 60), (lab, 600)]).flat_map(measure).collect()
+    labs.into_iter().flat_map(|lab| [(lab, 10), (lab, 60), (lab, 600)]).flat_map(measure).collect()
 }
 
 /// Returns the mean time between frames, and the main thread's processor time for each, in nanoseconds.

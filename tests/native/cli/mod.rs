@@ -1,6 +1,7 @@
 //! End-to-end tests of the command line.
 
 pub mod authoring;
+mod compare;
 mod markdown;
 mod stories;
 

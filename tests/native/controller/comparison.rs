@@ -84,8 +84,12 @@ fn two_variants_are_compared_and_the_lab_resumes_afterwards() {
 }
 
 #[test]
-fn leaving_a_comparison_reports_actions_that_became_invalid() {
-    let mut player = open_comparison_after_a_crash();
+fn leaving_a_comparison_of_saved_runs_reports_actions_that_became_invalid() {
+    let mut player = Player::open(RAFT, STILL);
+    player.act("pause n1");
+    player.send(Edit::Undo);
+    player.crash_and_advance("n5");
+    player.send(ComparisonMsg::CompareSavedRuns);
     player.send(PlaybackMsg::ToTime(Time::ZERO));
     player.act("crash n5");
     assert_eq!(player.crashed_nodes(0), ["n5"]);

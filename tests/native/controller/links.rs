@@ -29,8 +29,8 @@ fn a_shared_run_has_its_markers_before_playback() {
 }
 
 #[test]
-fn a_position_is_clamped_to_the_replay_limit() {
-    let player = Player::open("/lab/raft?seed=1&at=900000", STILL);
+fn a_position_that_no_run_reaches_is_clamped_to_the_replay_limit() {
+    let player = Player::open("/lab/raft?seed=1&at=9000000", STILL);
 
     player.expect_toast("later moment");
     assert_eq!(player.session().position(), REPLAY_MAX);

@@ -51,9 +51,12 @@ impl Player {
         Player::open_with_runs(route, Vec::new(), environment)
     }
 
-    /// Opens the address of this lab again, as a reload does.
+    /// Opens the address of this lab or comparison again, as a reload does.
     pub fn reload(&self) -> Player {
-        let route = self.controller.address().share_route();
+        let route = match self.controller.comparison() {
+            Some(_) => self.shared_route(),
+            None => self.controller.address().share_route(),
+        };
         Player::open_with_runs(&route, self.controller.saved_runs(), self.environment)
     }
 
@@ -102,7 +105,15 @@ impl Player {
     ) -> Player {
         let (controller, effects) = if let Some(id) = path.strip_prefix("/compare/") {
             let request = ComparisonRequest::read(id, query, ALL).unwrap();
-            Controller::open_comparison(&request, host.clone(), environment).unwrap()
+            let preferences = Preferences::default();
+            Controller::open_comparison(
+                &request,
+                saved_runs,
+                host.clone(),
+                preferences,
+                environment,
+            )
+            .unwrap()
         } else {
             let id = path.strip_prefix("/lab/").unwrap();
             let lab = find(id).unwrap();
@@ -153,6 +164,14 @@ impl Player {
             self.send_alone(0, message);
         }
         panic!("the messages do not end");
+    }
+
+    /// Measures the dots of a comparison, which a page does when it is idle.
+    pub fn measure_luck(&mut self) {
+        let is_request = |it: &mut Effect| matches!(it, Effect::RequestLuckSlice);
+        while self.effects.extract_if(.., is_request).count() > 0 {
+            self.send(ComparisonMsg::MeasureLuck);
+        }
     }
 
     fn perform(&mut self, effects: Vec<Effect>) {

@@ -245,9 +245,16 @@ impl Monkey {
 
         // A lesson's answer may move the run, so it waits until the end.
         self.player.send_alone(0, Edit::ApplyInputs(inputs).into());
+        if self.player.controller.is_preparing() {
+            self.player.settle();
+        }
         if self.runs() != before {
             assert!(!self.player.controller.playback().is_travelling(), "an action ends a move");
             self.player.send_alone(0, Edit::Undo.into());
+            // A comparison of the learner's run is replayed in slices.
+            if self.player.controller.is_preparing() {
+                self.player.settle();
+            }
             // With reduced motion, a task jumps to the effect of an action.
             if self.lesson.is_some() && self.player.environment.reduces_motion {
                 self.player.send_alone(0, PlaybackMsg::ToStep(before[0].0).into());

@@ -90,14 +90,14 @@ fn a_live_setting_changes_at_its_time_in_the_replay() {
 #[test]
 fn an_action_that_no_longer_applies_is_named_and_returns_with_its_setting() {
     let mut player = Player::open("/lab/raft?seed=1&at=0", STILL);
-    player.act("crash n5");
+    player.act("crash c2");
 
-    player.send(Edit::ReplayWith("nodes", 3));
-    player.expect_toast("“Kill n5” no longer applies");
+    player.send(Edit::ReplayWith("clients", 0));
+    player.expect_toast("no longer applies: the run has no node in the role of");
     assert_eq!(inputs(&player), []);
 
-    player.send(Edit::ReplayWith("nodes", 5));
-    assert_eq!(player.crashed_nodes(0), ["n5"]);
+    player.send(Edit::ReplayWith("clients", 2));
+    assert_eq!(player.crashed_nodes(0), ["c2"]);
 }
 
 #[test]

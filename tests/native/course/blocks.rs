@@ -303,9 +303,9 @@ fn a_pair_opens_the_comparison_and_is_checked() {
         ("versus=\"breaker=on\"", OUTAGE, "must change a setting"),
         ("versus", OUTAGE, "expected name=value"),
         (
-            "versus=nodes=3",
-            "lab bully\n1s crash n4\n2s stop",
-            "could not take the action “Kill n4”",
+            "versus=clients=0",
+            "lab raft\n1s crash c1\n2s stop",
+            "could not take the action “Kill c1”",
         ),
     ] {
         let errors = block::check(&pair(options, script), ALL);

@@ -6,7 +6,7 @@ use faultline_play::analysis::batch::{Batch, Curves, Sweep, setup_difference};
 use faultline_play::analysis::measure::Measure;
 use faultline_play::{Limits, Script, Session, run_script, script};
 use faultline_sim::faults::FaultStage;
-use faultline_sim::{Input, Span, Time};
+use faultline_sim::{Span, Time};
 
 /// Crashes the leader and waits for the next one.
 const LEADER_CRASH_SCRIPT: &str =
@@ -149,41 +149,14 @@ fn offered_measures_parse_and_unknown_measure_errors_list_the_alternatives() {
 // ---- converting a learner's run into a script for other seeds ----
 
 #[test]
-fn a_run_converts_to_a_seed_independent_script_with_selectors() {
-    let raft = labs::find("raft").expect("there is Raft");
-    let mut session = Session::new(Setup::new(raft, 7)).expect("the defaults are valid");
-    while session.find("leader").is_none() {
-        session.step();
-    }
-
-    let elected = session.clock();
-    session.seek_time(elected + Span::from_ms(40));
-    let leader = session.find("leader").expect("the leader is still up");
-    session.act(Input::Crash(leader)).expect("it is up");
-    session.seek_time(elected + Span::from_ms(2_040));
-    session.act(Input::Restart(leader)).expect("it is down");
-
-    let story = session.story().to_string();
-    let lines: Vec<&str> = story.lines().skip(1).collect();
-    let restart = format!("+2s restart {leader}");
-    assert_eq!(lines, ["when leader: expect leader", "+40ms crash leader", &restart]);
-    assert_eq!(story.parse::<Script>().map(|script| script.to_string()), Ok(story.clone()));
-}
-
-#[test]
-fn session_keeps_the_original_script_until_the_first_user_action() {
+fn a_scenario_keeps_its_triggers_until_the_first_user_action() {
     let script: Script = LEADER_CRASH_SCRIPT.parse().expect("the text is valid");
     let mut session = Session::play_script(&script).expect("the setup is valid");
     session.seek_time(Time::ZERO + Span::from_secs(2));
-    assert_eq!(session.story(), script);
+    assert_eq!(session.untouched_scenario(), Some(script));
 
-    let crashed = session.inputs().find_map(|recorded| match recorded.input {
-        Input::Crash(node) => Some(node),
-        _ => None,
-    });
-    session.act(Input::Restart(crashed.expect("the script did it"))).expect("it is down");
-    let story = session.story().to_string();
-    assert!(story.contains("crash leader") && story.contains("restart"), "{story}");
+    session.act_from_text("restart down").expect("a node is down");
+    assert_eq!(session.untouched_scenario(), None);
 }
 
 /// The experiment of "Exponential Backoff And Jitter" (Brooker, AWS Architecture Blog 2015): N clients write one row at
@@ -331,11 +304,10 @@ fn a_timed_script_applies_the_same_actions_under_other_settings() {
     session.follow_script(100_000);
 
     let resumed = session.inputs().last().unwrap().time;
-    let mut timed = session.timed_story();
-    script::change_setup(&mut timed.setup, "breaker=off").unwrap();
+    session.replay_with("breaker", 0).unwrap();
+    assert_eq!(session.setup().text("breaker").unwrap(), "off");
 
-    let mut other = Session::play_script(&timed).unwrap();
-    other.follow_script(100_000);
-    let done: Vec<Time> = other.inputs().map(|made| made.time).collect();
+    session.follow_script(100_000);
+    let done: Vec<Time> = session.inputs().map(|made| made.time).collect();
     assert_eq!(done, [Time(400_000), resumed], "nothing opens there, and yet the service is back");
 }

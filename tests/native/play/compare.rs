@@ -1,8 +1,8 @@
 //! Comparisons of runs: where they diverge, and their metrics.
 
 use faultline::labs;
+use faultline_kit::pair::Pair;
 use faultline_kit::{Setup, VariantKind};
-use faultline_play::analysis::compare::pairs::{PAIRS, find_pair};
 use faultline_play::analysis::compare::{ComparisonKind, ComparisonRequest, Figure, Runs, Sweep};
 use faultline_play::script::read_action;
 use faultline_play::share::link::Playhead;
@@ -335,7 +335,7 @@ fn a_message_action_applies_to_the_matching_message_in_the_other_run() {
     // comparison did.
     let mut session = Session::play_script(&request.parts[1].script).unwrap();
     session.seek_time(comparison.clock());
-    let (_, actions) = comparison.learner_actions().swap_remove(0);
+    let actions = comparison.session(0).learner_actions();
     let changed = session.add_actions(actions).unwrap();
     assert!(changed.refused.is_empty(), "{changed:?}");
     let inputs = |session: &Session| -> Vec<Input> {
@@ -481,12 +481,12 @@ fn comparison_url_includes_actions_applied_after_loading() {
         let opened = &request.address.1;
         let mut comparison = prepared_comparison(&request);
         let at = [Playhead::read("0@1500").unwrap()];
-        assert!(comparison.query(opened, &at).starts_with(opened), "nothing was done yet");
+        assert!(comparison.query(opened, &at, None).starts_with(opened), "nothing was done yet");
 
         comparison.seek(time_from_ms(1_500), STEP_BUDGET);
         comparison.act(0, &[Input::Crash(NodeId::server(2))]);
         let again =
-            ComparisonRequest::read(what, &comparison.query(opened, &at), labs::ALL).unwrap();
+            ComparisonRequest::read(what, &comparison.query(opened, &at, None), labs::ALL).unwrap();
         assert!(again.kind == request.kind && again.at == Some(time_from_ms(1_500)), "{what}");
         assert_eq!(again.story, request.story);
 
@@ -528,11 +528,12 @@ fn unsupported_script_line_is_skipped_per_lab_with_a_notice() {
 
 #[test]
 fn every_lab_pair_refers_to_existing_labs_and_invariants() {
-    for pair in PAIRS {
-        let both =
-            pair.both(labs::ALL).unwrap_or_else(|| panic!("{}: a lab is not there", pair.id));
-        for (lab, writes) in both.into_iter().zip(pair.writes) {
-            for name in writes.unwrap_or_default() {
+    for pair in labs::ALL.iter().filter_map(|it| it.pair) {
+        let id = pair.name.id;
+        let (_, both) =
+            Pair::find(id, labs::ALL).unwrap_or_else(|| panic!("{id}: a lab is not there"));
+        for lab in both {
+            for name in lab.durability {
                 assert!(
                     lab.invariants.iter().any(|claim| claim.name == *name),
                     "{}: {name}",
@@ -548,7 +549,7 @@ fn every_lab_pair_refers_to_existing_labs_and_invariants() {
         }
 
         for story in pair.stories {
-            let request = parse_request(pair.id, &[("story", story.id)]);
+            let request = parse_request(id, &[("story", story.id)]);
             assert_eq!(request.notices, Vec::<String>::new(), "{}", story.id);
             let comparison = prepared_comparison(&request);
             let script = find_metric(&comparison, "Script");
@@ -589,7 +590,7 @@ fn bully_raft_scenarios_behave_as_described() {
 
 #[test]
 fn bully_raft_table_is_computed_from_reproducible_runs() {
-    let mut sweep = Sweep::new(find_pair("bully-raft").unwrap(), labs::ALL).unwrap();
+    let mut sweep = Sweep::new("bully-raft", labs::ALL).unwrap();
     while sweep.run_next().unwrap() {}
     let (done, all) = sweep.progress();
     assert!(done == all && all > 200, "{done} of {all}");

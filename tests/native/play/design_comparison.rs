@@ -2,7 +2,7 @@
 
 use faultline_course::lesson::{LessonPlayer, read};
 use faultline_kit::Setup;
-use faultline_play::analysis::compare::{ComparisonRequest, DesignBaseline, Runs};
+use faultline_play::analysis::compare::{Alternative, ComparisonRequest, DesignBaseline, Runs};
 use faultline_play::script::read_with;
 use faultline_play::{Script, Session};
 use faultline_sim::Time;
@@ -13,11 +13,19 @@ fn retry_storm(queue: u32) -> Script {
     read_with(&text.replace("queue=200", &format!("queue={queue}")), &[&LAB]).unwrap()
 }
 
+/// Compares the design of a script with the previous one.
+fn designs(script: &Script, previous: &Setup) -> Runs {
+    let session = Session::play_script(script).unwrap();
+    let request =
+        ComparisonRequest::of_alternative(&session, Alternative::of_design(&session, previous));
+    let mut runs = Runs::open(&request).unwrap();
+    while !runs.prepare(5_000) {}
+    runs
+}
+
 #[test]
 fn the_cure_of_the_retry_storm_is_reported_as_an_improvement() {
-    let request = ComparisonRequest::of_designs(&retry_storm(15), &retry_storm(200).setup);
-    let mut runs = Runs::new(request.kind, &request.parts).unwrap();
-    while !runs.prepare(5_000) {}
+    let runs = designs(&retry_storm(15), &retry_storm(200).setup);
 
     let names: Vec<&str> = runs.sides().iter().map(|side| side.name.as_str()).collect();
     assert_eq!(names, ["Previous design", "This design"]);
@@ -77,10 +85,7 @@ const WITH_JOBS: &str = "users people\nservice web\nservice api\nqueue jobs\nser
 fn compared(design: &str, action: &str, edited: &str) -> Runs {
     let [before, after] = [design, edited].map(|text| read_with(text, &[&LAB]).unwrap().setup);
     let script = read_with(&format!("{before}\n1s {action}\n"), &[&LAB]).unwrap();
-    let request = ComparisonRequest::of_designs(&script.for_design(after), &before);
-    let mut runs = Runs::new(request.kind, &request.parts).unwrap();
-    while !runs.prepare(5_000) {}
-    runs
+    designs(&Session::play_script(&script).unwrap().script_for(after).unwrap(), &before)
 }
 
 #[test]
@@ -127,10 +132,7 @@ fn a_comparison_leads_with_damage_that_only_one_design_has() {
         read_with(&text, &[&LAB]).unwrap()
     };
 
-    let request =
-        ComparisonRequest::of_designs(&script(" delay=1s"), &script(" deliveries=1").setup);
-    let mut runs = Runs::new(request.kind, &request.parts).unwrap();
-    while !runs.prepare(5_000) {}
+    let runs = designs(&script(" delay=1s"), &script(" deliveries=1").setup);
 
     let dropped = runs.sides()[0].session().scene().damage.unwrap();
     assert_eq!(

@@ -165,8 +165,6 @@ pub struct BullySpec {
     quiescence: Quiescence,
     /// Time without a live leader since the first one was elected.
     time_between_leaders: Stopwatch,
-    /// Time since the start in which no live node was shown as the leader.
-    leaderless_time: Stopwatch,
     /// Observer of the work that the leader coordinates, such as writes or locks.
     pub job_monitor: JobMonitor,
 }
@@ -224,7 +222,6 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
                 required_quiet_time: world.config().settle_time(),
             },
             time_between_leaders: Stopwatch::default(),
-            leaderless_time: Stopwatch::started_at(world.now()),
             job_monitor: JobMonitor::new(world),
         }
     }
@@ -422,13 +419,14 @@ impl BullySpec {
     }
 
     fn track_leadership<P: ElectionParticipant>(&mut self, world: &World<P>) {
-        let now = world.now();
-        let mut acting = live_members(world).filter(|(_, node)| node.is_acting_leader()).peekable();
-        let is_between_leaders = acting.peek().is_none() && self.elections.had_leader();
-        self.time_between_leaders.set_running(is_between_leaders, now);
-
-        // The course's code still acts as the leader during its own election, but is shown as a candidate.
-        self.leaderless_time.set_running(acting.all(|(_, node)| node.is_electing()), now);
+        let has_majority = |leader: NodeId| {
+            let members = world.roster().all('n');
+            let is_connected =
+                |it: &&NodeId| world.reaches(leader, **it) && world.reaches(**it, leader);
+            members.iter().filter(is_connected).count() > members.len() / 2
+        };
+        let is_led = leaders(world).any(|it| !world.config().quorum || has_majority(it));
+        self.time_between_leaders.set_running(!is_led && self.elections.had_leader(), world.now());
     }
 
     fn check_node_invariants<P: ElectionParticipant>(

@@ -41,13 +41,11 @@ readings_with_jobs! {
     },
     /// The elections so far. Overlapping elections count as one.
     metric count "elections" if world.config().jobs.job != Some(Job::Primary) => spec.elections.count(),
-    /// The time without a live leader since the first one was elected.
+    /// The time without a live leader since the first one was elected. With `quorum`, it must reach a majority.
     metric time "time without a leader" => spec.time_between_leaders.total(world.now()),
     /// The live nodes that consider themselves the leader.
     metric count "leaders now" if world.config().jobs.job.is_none() => leaders(world).count(),
 
-    /// The time during which no running node considered itself the leader, including the start.
-    fact time "leaderless" => spec.leaderless_time.total(world.now()),
     /// The nodes that are not down, and consider this node the leader.
     fact nodes "followers"(leader: NodeId) => {
         world.living().filter(|(_, it)| it.known_leader() == Some(leader)).map(|(id, _)| id)

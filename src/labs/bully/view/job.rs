@@ -39,7 +39,7 @@ impl JobFacts {
         let job = world.config().jobs.job?;
         let leader = world.living().filter_map(|(_, it)| it.in_charge()).last();
         let damage = match job {
-            Job::Primary => monitor.lost_writes(world),
+            Job::Primary => monitor.most_lost_writes,
             Job::Lock => find_storage(world).map_or(0, |it| it.late),
             Job::Tasks => monitor.duplicated_or_lost_tasks(world),
             Job::Config => monitor.non_monotonic_reads,

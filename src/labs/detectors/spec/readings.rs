@@ -27,7 +27,9 @@ readings! {
     selector "suspected" => spec.opinions.suspected(),
 
     /// The selected detector's mean time to suspect an unreachable node, or 0 before its first detection.
-    metric time "mean detection" => spec.selected_score(world).mean_detection_time().unwrap_or_default(),
+    metric time "mean detection" [Mean { sum: "total-detection-time", count: "timed-detections" }] => {
+        spec.selected_score(world).mean_detection_time().unwrap_or_default()
+    },
     /// The selected detector's suspicions of unreachable nodes.
     metric count "detections" => spec.selected_score(world).detections,
     /// The selected detector's suspicions of reachable nodes.
@@ -35,6 +37,10 @@ readings! {
     /// The long outages that ended before the selected detector noticed them.
     metric count "missed crashes" => spec.selected_score(world).missed_outages,
 
+    /// The sum of the selected detector's times to suspect an unreachable node.
+    fact time "total-detection-time" => spec.selected_score(world).total_detection_time,
+    /// The detections that are part of that sum.
+    fact count "timed-detections" => spec.selected_score(world).timed_detections,
     /// The detectors that are compared.
     fact count "detectors" => world.config().compared_detectors().count(),
     /// The compared detectors that suspect a node, summed over these nodes.

@@ -4,7 +4,7 @@ use crate::protocol::log::Term;
 use crate::protocol::node::{Node, ServerSet};
 use faultline_sim::{Condition, NodeId, Service, Stopwatch, Time, World, msg};
 
-use super::{ObservedServer, RaftSpec, RoleKind, node_index};
+use super::{ObservedServer, RaftSpec, RoleKind, live_servers, node_index, reaches_majority};
 
 /// The cluster's leadership. It changes only when a server's role, term, leader or condition changes.
 #[derive(Clone, Copy, Default)]
@@ -19,18 +19,13 @@ pub(super) struct Leadership {
     pub(super) latest_election: Option<(Term, Time)>,
     /// Time without an agreed leader.
     pub(super) time_without_quorum: Stopwatch,
-    /// Time in which no live server considered itself the leader.
+    /// Time since the first election in which no leader could exchange messages with a majority.
     pub(super) leaderless_time: Stopwatch,
 }
 
 impl Leadership {
     pub(super) fn new(now: Time) -> Leadership {
-        let started = Stopwatch::started_at(now);
-        Leadership {
-            time_without_quorum: started,
-            leaderless_time: started,
-            ..Leadership::default()
-        }
+        Leadership { time_without_quorum: Stopwatch::started_at(now), ..Leadership::default() }
     }
 }
 
@@ -58,8 +53,16 @@ impl RaftSpec {
         };
 
         leadership.time_without_quorum.set_running(!leadership.has_quorum, world.now());
-        leadership.leaderless_time.set_running(leadership.leader.is_none(), world.now());
         self.leadership = leadership;
+        self.update_leaderless_time(world);
+    }
+
+    /// Starts or stops the time without a leader. Call it after a change of the leadership or of the network.
+    pub(super) fn update_leaderless_time(&mut self, world: &World<Node>) {
+        let mut leaders = live_servers(world).filter(|(_, it)| it.is_leader());
+        let is_led = leaders.any(|(id, it)| reaches_majority(world, id, it));
+        let has_begun = self.leadership.latest_election.is_some();
+        self.leadership.leaderless_time.set_running(has_begun && !is_led, world.now());
     }
 
     /// Returns whether a client may not have completed a whole request since the latest election.

@@ -320,6 +320,9 @@ impl RaftSpec {
     fn check_step(&mut self, world: &World<Node>) -> CheckResult {
         self.history.now = world.now();
         let last = world.last();
+        if last.happening == StepKind::Disturbed {
+            self.update_leaderless_time(world);
+        }
         let Some(id) = last.node else { return Ok(()) };
         self.command_count += u64::from(matches!(last.happening, StepKind::Asked));
 

@@ -75,8 +75,8 @@ readings_with_jobs! {
     /// The messages that have been sent.
     metric count "messages" in "messages" if world.config().jobs.job.is_none() => world.messages_sent(),
 
-    /// The time during which no running node considered itself the leader, including the start.
-    fact time "leaderless" => spec.leadership.leaderless_time.total(world.now()),
+    /// The time since the first election in which no leader could exchange messages with a majority.
+    fact time "time without a leader" => spec.leadership.leaderless_time.total(world.now()),
     /// The leader of the highest term that has had one, whether or not it still leads.
     fact nodes "latest-leader" => spec.latest_leader(),
     /// The highest term of any server.

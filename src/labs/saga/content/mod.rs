@@ -1,5 +1,7 @@
 //! Lists the prepared runs and the exercises in this folder.
 
+pub mod pair;
+
 use faultline_kit::Scenario;
 use faultline_kit::catalogue::Exercise;
 

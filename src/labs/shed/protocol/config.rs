@@ -18,8 +18,8 @@ params! {
         arrivals: Arrivals = params::ARRIVAL;
         /// Requests per second. Batch: how many are sent at once. Closed: how many users there are.
         rate: u64 = Param { default: 60, ..params::RATE };
-        /// Which requests are rejected under overload. Every policy except "none" also drops requests that can no
-        /// longer be served in time; "drop-expired" does only that. The printed code has its own policy: it rejects a
+        /// Which requests are rejected under overload. "drop-expired" only drops those that can no longer be served in
+        /// time. The printed code has its own policy: it rejects a
         /// tenth of the low classes, regardless of load (shed_probability).
         policy: SheddingPolicy =
             Param::words("policy", "Shedding", SheddingPolicy::WORDS, 2).live();
@@ -58,6 +58,9 @@ params! {
         /// How many services call each other in a chain. The last one does the work, and the others
         /// wait for it.
         layers: u8 = params::LAYERS;
+        /// Whether a service drops requests that can no longer be served in time. "by-policy": with every policy
+        /// except "none". "serve": only with "drop-expired".
+        late: LateRequests = Param::words("late", "Late requests", LateRequests::WORDS, 0);
     }
 }
 
@@ -76,6 +79,18 @@ choices! {
         Newest,
         /// Accepts every request, but drops those that can no longer be served in time when they are dequeued.
         DropExpired,
+    }
+}
+
+choices! {
+    /// Selects what happens to a request that can no longer be served in time.
+    pub enum LateRequests {
+        /// Drops it, unless shedding is off.
+        ByPolicy,
+        /// Drops it.
+        Drop,
+        /// Serves it, unless dropping it is the whole policy.
+        Serve,
     }
 }
 
@@ -124,7 +139,16 @@ impl Config {
     pub fn checks_deadlines(&self) -> bool {
         seeded_bug!(self, as_printed, return false);
         seeded_bug!(self, Flaw::ServesExpired, return false);
-        self.policy != SheddingPolicy::None
+        self.must_drop_late_requests()
+    }
+
+    /// Returns whether the settings ask for late requests to be dropped.
+    pub fn must_drop_late_requests(&self) -> bool {
+        match self.late {
+            LateRequests::ByPolicy => self.policy != SheddingPolicy::None,
+            LateRequests::Drop => true,
+            LateRequests::Serve => self.policy == SheddingPolicy::DropExpired,
+        }
     }
 
     /// Returns the setup with the request rate reset to its default. Comparing two such setups shows whether any

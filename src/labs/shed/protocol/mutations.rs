@@ -4,7 +4,7 @@ use faultline_kit::fire;
 use faultline_kit::path::{Key, PathCx};
 use faultline_sim::Span;
 
-use super::config::{LOWEST_IMPORTANT_CLASS, SheddingPolicy, effective_priority};
+use super::config::{LOWEST_IMPORTANT_CLASS, effective_priority};
 use super::mechanism::Arrival;
 use super::rules::reasons;
 use super::shedder::{AdmissionDecision, Shedder};
@@ -43,7 +43,7 @@ pub fn report_high_first(in_service: u32, class: u8, cx: PathCx<Shedder>) {
 
 /// Reports that a request is served although its policy should have dropped it.
 pub fn report_expired_request(key: Key, age: Span, cx: PathCx<Shedder>) {
-    if cx.config().policy != SheddingPolicy::None {
+    if cx.config().must_drop_late_requests() {
         fire!(cx, ServeExpired, key, age);
     }
 }

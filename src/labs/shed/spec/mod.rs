@@ -237,7 +237,7 @@ impl AdmissionLog {
         }
 
         decision?;
-        let strict = config.is_printed() || config.policy != SheddingPolicy::None;
+        let strict = config.is_printed() || config.must_drop_late_requests();
         let begins = world.fired().any(|rule| rule == PathRule::Path(path::PathRule::StartWork));
         let now = service.clock;
         let late = |job: &&path::Job<()>| job.began == Some(now) && job.is_expired(now);

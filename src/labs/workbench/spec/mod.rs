@@ -16,7 +16,7 @@ mod workload;
 
 use faultline_kit::Definition;
 use faultline_sim::linearizability::{ClientHistory, RequestRecord, Store};
-use faultline_sim::program::{ProgramError, ProgramState};
+use faultline_sim::program::{Interpreter, ProgramError, ProgramState};
 use faultline_sim::stage::Stage;
 use faultline_sim::view::SceneNode;
 use faultline_sim::{
@@ -213,8 +213,8 @@ pub struct WorkbenchSpec {
     /// The invariants that the last step violated for the first time.
     new_violations: Vec<Broken>,
     reported_invariants: Vec<&'static str>,
-    /// The time during which no running node considered itself the leader.
-    leaderless: Stopwatch,
+    /// The time during which no running node considered itself the leader, once one has done so.
+    leaderless: Option<Stopwatch>,
 }
 
 impl WorkbenchSpec {
@@ -248,7 +248,9 @@ impl WorkbenchSpec {
         let has_leader = world.nodes().any(|(_, condition, node)| {
             condition == Condition::Up && node.computer().is_some_and(Computer::is_shown_as_leader)
         });
-        self.leaderless.set_running(!has_leader, world.now());
+        if has_leader || self.leaderless.is_some() {
+            self.leaderless.get_or_insert_default().set_running(!has_leader, world.now());
+        }
     }
 }
 
@@ -281,7 +283,7 @@ impl Spec<Node> for WorkbenchSpec {
             console: Console::default(),
             new_violations: Vec::new(),
             reported_invariants: Vec::new(),
-            leaderless: Stopwatch::started_at(Time::ZERO),
+            leaderless: None,
         }
     }
 
@@ -319,10 +321,6 @@ impl Spec<Node> for WorkbenchSpec {
             }
         }
         self.new_violations.first().cloned().map_or(Ok(()), Err)
-    }
-
-    fn further_violations(&self) -> &[Broken] {
-        self.new_violations.get(1..).unwrap_or_default()
     }
 
     fn current_error(&self, world: &World<Node>) -> Option<Phrase> {
@@ -409,20 +407,8 @@ impl Spec<Node> for WorkbenchSpec {
         self.headline_claims(world, requests)
     }
 
-    fn program(&self, world: &World<Node>) -> Option<ProgramState> {
-        let mut nodes: Vec<_> = live_computers(world).map(|(_, it)| it.program_status()).collect();
-        if let Some((node, warning)) = self.class_checker().warning(world)
-            && let Some(status) = nodes.iter_mut().find(|it| it.node == node)
-        {
-            status.warning.get_or_insert(warning);
-        }
-
-        Some(ProgramState {
-            nodes,
-            failed_invariant: self.invariants.failure.clone(),
-            output: self.console.lines.clone(),
-            omitted_lines: self.console.omitted_lines,
-        })
+    fn interpreter(&self) -> Option<&dyn Interpreter<Node>> {
+        Some(self)
     }
 
     fn may_gain_field(&self, name: &str, world: &World<Node>) -> bool {
@@ -435,11 +421,32 @@ impl Spec<Node> for WorkbenchSpec {
     fn kinds(&self, world: &World<Node>) -> &'static [&'static str] {
         if is_course_program(&world.config().text) { Msg::KINDS } else { &[] }
     }
+}
 
-    fn is_kind(&self, kind: &str, name: &str) -> bool {
-        // Scripts from earlier releases refer to all message kinds of a learner's program as `message` or `call`, so
-        // those two names must still match.
-        kind == name || ["message", "call"].contains(&name) && !Msg::KINDS.contains(&kind)
+impl Interpreter<Node> for WorkbenchSpec {
+    fn state(&self, world: &World<Node>) -> ProgramState {
+        let mut nodes: Vec<_> = live_computers(world).map(|(_, it)| it.program_status()).collect();
+        if let Some((node, warning)) = self.class_checker().warning(world)
+            && let Some(status) = nodes.iter_mut().find(|it| it.node == node)
+        {
+            status.warning.get_or_insert(warning);
+        }
+
+        ProgramState {
+            nodes,
+            failed_invariant: self.invariants.failure.clone(),
+            output: self.console.lines.clone(),
+            omitted_lines: self.console.omitted_lines,
+        }
+    }
+
+    fn further_violations(&self) -> &[Broken] {
+        self.new_violations.get(1..).unwrap_or_default()
+    }
+
+    fn is_generic_name(&self, name: &str, kind: &str) -> bool {
+        // Stored scripts call every message of a learner's program `message` or `call`.
+        ["message", "call"].contains(&name) && !Msg::KINDS.contains(&kind)
     }
 
     fn snapshot_weight(&self, world: &World<Node>) -> usize {

@@ -94,8 +94,8 @@ readings! {
     },
     /// The description of a run in which the program has never done its job.
     fact text "why-unserved" => describe_idleness(world.config().class)?,
-    /// The time during which no running node considered itself the leader, including the start.
-    fact time "leaderless" => spec.leaderless.total(world.now()),
+    /// The time during which no running node considered itself the leader, since the first one did.
+    fact time "time without a leader" => spec.leaderless.unwrap_or_default().total(world.now()),
 
     /// The nodes that are not down, and show this node as their leader.
     fact nodes "followers"(leader: NodeId) => {

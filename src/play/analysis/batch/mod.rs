@@ -6,6 +6,7 @@
 mod chart;
 mod distribution;
 mod part;
+mod player;
 mod sweep;
 
 use std::ops::Range;
@@ -16,12 +17,14 @@ use faultline_kit::{Param, Setup};
 use faultline_sim::{StepIndex, Time, tr};
 
 use crate::analysis::measure::{Measure, MeasureRecorder};
-use crate::script::run::{Limits, PlaybackEvent, ScriptPlayer};
+use crate::replay::PastActions;
+use crate::script::run::Limits;
 use crate::script::{Script, ScriptError};
 
 pub use chart::{DistributionChart, SIDE, Shape, Tick};
 pub use distribution::{Buckets, Distribution};
 pub use part::{BatchPart, PartResult};
+use player::Player;
 pub use sweep::{Axes, Curve, Curves, Sweep};
 
 /// Maximum number of seeds in a batch.
@@ -30,6 +33,8 @@ pub const SEEDS_MAX: u64 = 100_000;
 /// The runs of one script over many seeds and one or more setups.
 pub struct Batch {
     script: Script,
+    /// The actions that each run repeats, in place of the script's lines.
+    actions: Option<PastActions>,
     setups: Vec<Setup>,
     sweep: Option<Sweep>,
     measures: Vec<Measure>,
@@ -39,7 +44,7 @@ pub struct Batch {
     limits: Limits,
     /// Results so far, ordered by seed and then by setup.
     results: Vec<RunResult>,
-    current_run: Option<(ScriptPlayer, MeasureRecorder)>,
+    current_run: Option<(Player, MeasureRecorder)>,
 }
 
 /// The result of one run in a batch.
@@ -60,6 +65,9 @@ pub struct RunResult {
     /// Simulated time at the end of the run.
     #[serde(rename = "time_us")]
     pub time: Time,
+    /// The script that a [replay](Batch::replaying) has come to.
+    #[serde(skip)]
+    replayed: Option<Box<Script>>,
 }
 
 impl RunResult {
@@ -111,6 +119,7 @@ impl Batch {
         let script = Script { digest: None, ..script };
         Ok(Batch {
             script,
+            actions: None,
             setups,
             sweep: None,
             measures,
@@ -141,6 +150,15 @@ impl Batch {
         Ok(Batch { sweep: Some(sweep), ..batch })
     }
 
+    /// Makes each run [replay](crate::replay) these actions. A setting in which the setups differ stays constant.
+    pub fn replaying(self, actions: &PastActions) -> Batch {
+        let own = actions.setup();
+        let names = own.lab().params.iter().map(|it| it.name);
+        let differs = |name: &&str| self.setups.iter().any(|it| it.param(name) != own.param(name));
+        let constant: Vec<&str> = names.filter(differs).collect();
+        Batch { actions: Some(actions.without_settings(&constant)), ..self }
+    }
+
     /// Runs about `steps` more steps. Returns false once all runs are complete.
     pub fn advance(&mut self, steps: u64) -> bool {
         let mut left = steps;
@@ -152,13 +170,12 @@ impl Batch {
             };
 
             loop {
-                let Some(turn) = player.advance() else {
+                let Some(acted) = player.advance() else {
                     self.record_result(player, &recorder);
                     left -= 1;
                     break;
                 };
 
-                let acted = matches!(turn, PlaybackEvent::Step { scripted: Some(_), .. });
                 recorder.observe(player.run(), acted);
                 left -= 1;
                 if left == 0 {
@@ -205,6 +222,14 @@ impl Batch {
 
     /// Returns the script that reproduces one run of the batch.
     pub fn script(&self, setup: usize, seed: u64) -> Script {
+        let result = self.results.iter().find(|it| (it.setup, it.seed) == (setup, seed));
+        match result.and_then(|it| it.replayed.as_deref()) {
+            Some(script) => script.clone(),
+            None => self.seeded_script(setup, seed),
+        }
+    }
+
+    fn seeded_script(&self, setup: usize, seed: u64) -> Script {
         let mut script = self.script.clone();
         script.setup = self.setups[setup].clone();
         script.setup.seed = seed;
@@ -218,44 +243,40 @@ impl Batch {
         (done % setups, self.script.setup.seed.wrapping_add((done / setups) as u64))
     }
 
-    fn start_next_run(&self) -> Option<(ScriptPlayer, MeasureRecorder)> {
+    fn start_next_run(&self) -> Option<(Player, MeasureRecorder)> {
         if self.results.len() == self.total_runs() {
             return None;
         }
         let (setup, seed) = self.next_setup_and_seed();
-        let player = ScriptPlayer::new(&self.script(setup, seed), self.limits, false);
-        let player = player.expect("a valid setup is valid with any seed");
+        let player =
+            Player::new(&self.seeded_script(setup, seed), self.actions.as_ref(), self.limits);
         Some((player, MeasureRecorder::new(&self.measures, self.script.setup.lab())))
     }
 
-    fn record_result(&mut self, player: ScriptPlayer, recorder: &MeasureRecorder) {
-        let outcome = player.finish();
+    fn record_result(&mut self, player: Player, recorder: &MeasureRecorder) {
         let (setup, seed) = self.next_setup_and_seed();
-        let values = self.measures.iter();
-        let values = values.map(|measure| recorder.evaluate(measure, outcome.run.as_ref()));
+        let run = player.run();
+        let values = self.measures.iter().map(|measure| recorder.evaluate(measure, run)).collect();
+        let violations = run.violations().iter().map(|broken| broken.invariant).collect();
+        let steps = run.next_step();
+        let time = run.now();
 
-        let unchecked = self
-            .script
-            .setup
-            .lab()
-            .invariants
-            .iter()
-            .filter(|it| outcome.run.applies(it.name) && outcome.run.is_undecided(it.name));
+        let invariants = self.script.setup.lab().invariants.iter();
+        let unchecked = invariants.filter(|it| run.applies(it.name) && run.is_undecided(it.name));
+        let unchecked: Vec<_> =
+            unchecked.map(|it| format!("`{}` could not be checked", it.name)).collect();
 
-        let unchecked = unchecked.map(|it| format!("`{}` could not be checked", it.name));
+        let (mut problems, replayed) = player.finish();
+        problems.extend(unchecked);
         self.results.push(RunResult {
             setup,
             seed,
-            values: values.collect(),
-            violations: outcome.violations.iter().map(|broken| broken.invariant).collect(),
-            problems: outcome
-                .problems
-                .into_iter()
-                .map(|problem| problem.message)
-                .chain(unchecked)
-                .collect(),
-            steps: outcome.steps,
-            time: outcome.time,
+            values,
+            violations,
+            problems,
+            steps,
+            time,
+            replayed,
         });
     }
 }

@@ -9,6 +9,7 @@ use faultline_sim::{Span, StepIndex, Time};
 
 use super::{Batch, Measure, RunResult};
 use crate::jobs::{Job, Task, pause, wire};
+use crate::replay::PastActions;
 use crate::{Limits, Script};
 
 /// Approximate number of parts into which a batch is split. A large batch has more parts, because a part has at most
@@ -25,6 +26,7 @@ pub struct BatchPart {
     /// The indexes of the runs in the whole batch.
     runs: Range<usize>,
     script: Script,
+    actions: Option<PastActions>,
     setups: Vec<Setup>,
     measures: Vec<Measure>,
     limits: Limits,
@@ -38,6 +40,7 @@ pub struct PartResult {
     problems: Vec<String>,
     steps: StepIndex,
     time: Time,
+    replayed: Option<SerializedScript>,
 }
 
 impl Task for BatchPart {
@@ -48,9 +51,10 @@ impl Task for BatchPart {
     }
 
     async fn run(self) -> Vec<PartResult> {
-        let BatchPart { runs, script, setups, measures, limits } = self;
+        let BatchPart { runs, script, actions, setups, measures, limits } = self;
         let mut batch = Batch {
             script,
+            actions,
             setups,
             sweep: None,
             measures,
@@ -64,13 +68,15 @@ impl Task for BatchPart {
             pause().await;
         }
 
-        let result = |RunResult { values, violations, problems, steps, time, .. }| PartResult {
-            violations: violations.into_iter().map(String::from).collect(),
-            values,
-            problems,
-            steps,
-            time,
-        };
+        let result =
+            |RunResult { values, violations, problems, steps, time, replayed, .. }| PartResult {
+                replayed: replayed.map(|it| SerializedScript(*it)),
+                violations: violations.into_iter().map(String::from).collect(),
+                values,
+                problems,
+                steps,
+                time,
+            };
         batch.results.into_iter().map(result).collect()
     }
 }
@@ -85,6 +91,7 @@ impl Job for Batch {
             BatchPart {
                 runs: first..end.min(first + length),
                 script: self.script.clone(),
+                actions: self.actions.clone(),
                 setups: self.setups.clone(),
                 measures: self.measures.clone(),
                 limits: self.limits,
@@ -99,10 +106,20 @@ impl Job for Batch {
             invariants.iter().find(|it| it.name == name).map_or("an invariant", |it| it.name)
         };
 
-        for PartResult { values, violations, problems, steps, time } in results {
+        for PartResult { values, violations, problems, steps, time, replayed } in results {
+            let replayed = replayed.map(|it| it.0.into());
             let (setup, seed) = self.next_setup_and_seed();
             let violations = violations.iter().map(declared).collect();
-            self.results.push(RunResult { setup, seed, values, violations, problems, steps, time });
+            self.results.push(RunResult {
+                setup,
+                seed,
+                values,
+                violations,
+                problems,
+                steps,
+                time,
+                replayed,
+            });
         }
     }
 }
@@ -112,6 +129,7 @@ struct SerializedPart {
     runs: Range<usize>,
     #[serde(with = "wire::script")]
     script: Script,
+    actions: Option<PastActions>,
     setups: Vec<SerializedSetup>,
     measures: Vec<String>,
     limits: (StepIndex, Span, Span),
@@ -120,11 +138,17 @@ struct SerializedPart {
 #[derive(Serialize, Deserialize)]
 struct SerializedSetup(#[serde(with = "wire::setup")] Setup);
 
+#[derive(Serialize, Deserialize)]
+struct SerializedScript(#[serde(with = "wire::script")] Script);
+
 impl From<BatchPart> for SerializedPart {
-    fn from(BatchPart { runs, script, setups, measures, limits }: BatchPart) -> SerializedPart {
+    fn from(
+        BatchPart { runs, script, actions, setups, measures, limits }: BatchPart,
+    ) -> SerializedPart {
         SerializedPart {
             runs,
             script,
+            actions,
             setups: setups.into_iter().map(SerializedSetup).collect(),
             measures: measures.iter().map(Measure::to_string).collect(),
             limits: (limits.steps, limits.settle, limits.wait),
@@ -136,7 +160,7 @@ impl TryFrom<SerializedPart> for BatchPart {
     type Error = String;
 
     fn try_from(
-        SerializedPart { runs, script, setups, measures, limits }: SerializedPart,
+        SerializedPart { runs, script, actions, setups, measures, limits }: SerializedPart,
     ) -> Result<BatchPart, String> {
         let (steps, settle, wait) = limits;
         let measures = measures.iter().map(|text| Measure::read(text, script.setup.lab()));
@@ -145,6 +169,7 @@ impl TryFrom<SerializedPart> for BatchPart {
             setups: setups.into_iter().map(|text| text.0).collect(),
             measures: measures.collect::<Result<_, _>>()?,
             script,
+            actions,
             limits: Limits { steps, settle, wait },
         })
     }

@@ -1,9 +1,8 @@
 //! Applies an action to all compared runs at once.
 
-use crate::session::Recast;
-use crate::{STEPS_PER_MOVE_MAX, ScheduledAction, Session};
-use faultline_sim::view::Envelope;
-use faultline_sim::{Input, InputError, StepIndex, tr};
+use crate::replay::{Counterpart, Recast, paired_inputs};
+use crate::{STEPS_PER_MOVE_MAX, Session};
+use faultline_sim::{Input, InputError, StepIndex, Time, tr};
 
 use super::{ComparisonKind, Runs, Side, Skipped};
 
@@ -13,6 +12,8 @@ pub struct ActionResults {
     pub told: Vec<Result<String, InputError>>,
     /// Whether the action forked a run, because it was applied before that run's end.
     pub changed_past: bool,
+    /// Whether that has removed later actions of the learner.
+    pub removed_actions: bool,
 }
 
 impl ActionResults {
@@ -31,21 +32,18 @@ impl Runs {
         if inputs.iter().any(|input| self.would_erase_difference(input)) {
             let why = || Err(InputError(tr!("the runs differ in this setting").into()));
             let told = self.sides.iter().map(|_| why()).collect();
-            return ActionResults { told, changed_past: false };
+            return ActionResults { told, changed_past: false, removed_actions: false };
         }
         if let Some(session) = self.single_session() {
             session.begin_move();
         }
 
-        let scene = self.sides[side].session.scene();
-        let message = |input: &Input| {
-            let id = input.message()?;
-            let flight = scene.messages.iter().find(|flight| flight.message.id == id)?;
-            Some(&flight.message)
-        };
-
-        let own: Vec<_> = inputs.iter().map(|it| (it.clone(), message(it).cloned())).collect();
-        let recast: Vec<_> = (0..self.sides.len()).map(|to| self.recast(side, to, &own)).collect();
+        let recast: Vec<_> =
+            (0..self.sides.len()).map(|to| self.recast(side, to, inputs)).collect();
+        let has_later_actions = self.sides.iter().any(|side| {
+            let mut inputs = side.session.inputs();
+            inputs.any(|it| !it.is_scripted() && it.step >= side.session.position())
+        });
         let before: Vec<_> = self
             .sides
             .iter()
@@ -77,7 +75,11 @@ impl Runs {
             }
         }
 
-        ActionResults { told: results, changed_past }
+        ActionResults {
+            told: results,
+            changed_past,
+            removed_actions: changed_past && has_later_actions,
+        }
     }
 
     /// Returns whether an input would give all runs one value of a setting in which they differ.
@@ -89,18 +91,56 @@ impl Runs {
             && values.next().is_some_and(|first| values.any(|it| it != first))
     }
 
-    /// Returns the inputs that do in the side `to` what these do in the side `from`.
-    fn recast(&self, from: usize, to: usize, inputs: &[Targeted]) -> Vec<Targeted> {
-        // Forked runs differ in their actions, so a node's part in one says nothing about another.
-        if from == to || self.kind == ComparisonKind::Runs {
-            return inputs.to_vec();
+    /// Returns whether an action now gives the same runs as a replay would. It does not if a side has later actions, has
+    /// skipped or postponed one, or has to wait for this one.
+    pub fn can_act_at_once(&self, side: usize, inputs: &[Input]) -> bool {
+        let has_later_inputs = |Side { session, .. }: &Side| {
+            session.inputs().last().is_some_and(|it| it.step >= session.position())
+        };
+        let has_counterparts = |to| self.recast(side, to, inputs).iter().all(Result::is_ok);
+        let is_behind = |side: &Side| {
+            let pairs = paired_inputs(&self.sides[0].session, &side.session);
+            pairs.iter().any(|[one, other]| one.time != other.time)
+        };
+
+        self.skipped().next().is_none()
+            && !self.sides.iter().any(is_behind)
+            && !self.sides.iter().any(has_later_inputs)
+            && (0..self.sides.len()).all(has_counterparts)
+    }
+
+    /// Returns the inputs that do in `own`, the run that the sides replay, what these do in a side. `own` is moved on if
+    /// it has to wait for them.
+    pub fn inputs_for(
+        &self,
+        side: usize,
+        inputs: &[Input],
+        own: &mut Session,
+    ) -> Result<Vec<Input>, String> {
+        let source = &self.sides[side].session;
+        let mut found = Recast::inputs_between(source, own, inputs);
+        let wait: Option<Time> = found.iter().find_map(|it| it.as_ref().err()?.1);
+        if let Some(time) = wait {
+            own.play_through(time);
+            found = Recast::inputs_between(source, own, inputs);
         }
 
-        let mut recast = Recast::between(&self.sides[from].session, &self.sides[to].session);
-        let map = |(input, message): &Targeted| {
-            (recast.input(input.clone()), message.as_ref().map(|it| recast.message(it)))
-        };
-        inputs.iter().map(map).collect()
+        match found.first() {
+            Some(Err((missing, _))) if found.iter().all(Result::is_err) => Err(missing.to_string()),
+            _ => Ok(found.into_iter().flatten().collect()),
+        }
+    }
+
+    /// Returns the inputs that do in the side `to` what these do in the side `from`.
+    fn recast(&self, from: usize, to: usize, inputs: &[Input]) -> Vec<Counterpart> {
+        let [source, target] = [from, to].map(|it| &self.sides[it].session);
+        match self.kind {
+            _ if from == to => inputs.iter().cloned().map(Ok).collect(),
+            ComparisonKind::Runs => Recast::inputs_by_name(source, target, inputs),
+            ComparisonKind::Setups | ComparisonKind::Labs(_) => {
+                Recast::inputs_between(source, target, inputs)
+            }
+        }
     }
 
     /// Remembers each input of the latest action that only some sides have rejected.
@@ -113,14 +153,6 @@ impl Runs {
                 self.skipped.push(Skipped { side, time: self.clock(), action, number });
             }
         }
-    }
-
-    /// Returns each side's name and the actions that the learner has performed on that side, excluding undone actions.
-    pub fn learner_actions(&mut self) -> Vec<(String, Vec<ScheduledAction>)> {
-        self.sides
-            .iter_mut()
-            .map(|side| (side.name.clone(), side.session.learner_actions()))
-            .collect()
     }
 
     /// Returns whether any run contains an action that the learner has performed and not undone.
@@ -137,22 +169,16 @@ impl Runs {
     }
 }
 
-/// An input, with the message that it targets, if any.
-type Targeted = (Input, Option<Envelope>);
-
 impl Side {
     /// Applies the valid inputs of an action. Returns a description of the result, and the indices of the others.
-    fn act(&mut self, inputs: &[Targeted]) -> (Result<String, InputError>, Vec<usize>) {
+    fn act(&mut self, inputs: &[Counterpart]) -> (Result<String, InputError>, Vec<usize>) {
         let mut sentences = Vec::new();
         let mut refused = None;
         let mut rejected = Vec::new();
-        for (index, (input, message)) in inputs.iter().enumerate() {
-            let acted = match message {
-                Some(message) => self.session.act_like(input, message),
-                None => self.session.act(input.clone()),
-            };
-            match acted {
-                Ok(acted) => {
+        for (index, input) in inputs.iter().enumerate() {
+            let input = input.as_ref().map_err(|(missing, _)| InputError(missing.to_string()));
+            match input.and_then(|input| Ok((input, self.session.act(input.clone())?))) {
+                Ok((input, acted)) => {
                     if !sentences.is_empty() {
                         self.session.merge_into_previous_action(&input.to_string());
                     }

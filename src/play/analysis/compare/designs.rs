@@ -7,8 +7,8 @@ use faultline_kit::design::GoalStatus;
 use faultline_kit::words::format_share;
 use faultline_sim::{Look, Span, Time, tr};
 
-use super::{ComparisonRequest, Runs};
-use crate::{RunId, Script, Session};
+use super::Runs;
+use crate::{RunId, Session};
 
 /// Simulated time for which designs are compared after the last action, to show whether they recover.
 const RECOVERY_TIME: Span = Span::from_secs(30);
@@ -47,16 +47,6 @@ impl DesignBaseline {
     }
 }
 
-impl ComparisonRequest {
-    /// Compares a previous design with the design of `script`, under the script's actions.
-    pub fn of_designs(script: &Script, previous: &Setup) -> ComparisonRequest {
-        let mut previous = previous.clone();
-        previous.seed = script.setup.seed;
-        let setups = [previous, script.setup.clone()];
-        ComparisonRequest::of_sides(script, &setups, &|setup| script.for_design(setup))
-    }
-}
-
 impl Runs {
     /// Returns the texts of the previous and the current design, if two different designs are compared.
     pub fn designs(&self) -> Option<[Arc<str>; 2]> {
@@ -64,6 +54,11 @@ impl Runs {
         before.session.lab().designer?;
         let designs = [before.session.setup().program()?, now.session.setup().program()?];
         (designs[0] != designs[1]).then_some(designs)
+    }
+
+    /// Returns whether an edited design is compared with the previous one.
+    pub fn compares_edit(&self) -> bool {
+        self.question.is_none() && self.designs().is_some()
     }
 
     /// Returns the lines that only the design of this side has.
@@ -92,7 +87,7 @@ impl Runs {
     /// Returns a sentence about the lasting damage, if only one design has any. Otherwise it has the share that each
     /// design has served in time so far, by the [decisive goal](Runs::decisive_goal).
     pub fn design_result(&self) -> Option<String> {
-        self.designs().filter(|_| self.question.is_none())?;
+        self.compares_edit().then_some(())?;
         if !self.has_same_actions() {
             return Some(tr!("The results are not comparable, because an action applies to only one of the designs.").into());
         }
@@ -133,7 +128,7 @@ impl Runs {
 
     /// Returns the time until which two designs must run to show their results.
     pub(super) fn design_end(&self) -> Option<Time> {
-        self.designs().filter(|_| !self.is_replay)?;
+        self.compares_edit().then_some(())?;
         let actions = self.sides.iter().filter_map(|side| side.session.inputs().last());
         Some(actions.map(|it| it.time).max().unwrap_or(Time::ZERO) + RECOVERY_TIME)
     }

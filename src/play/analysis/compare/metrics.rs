@@ -96,12 +96,12 @@ impl Runs {
         }
 
         if self.has_leaders() {
-            let means = tr!("Time during which no running node considered itself the leader.");
+            let means = tr!("Time since the first election in which no leader could do its work.");
             figures.push(key(numeric_row(
                 tr!("Without a leader"),
                 means,
                 Unit::Time,
-                values("leaderless"),
+                values("time without a leader"),
             )));
 
             let means = tr!(
@@ -199,22 +199,21 @@ impl Runs {
     /// Returns the row for acknowledged writes that were lost, when two labs are compared. If a lab has its own metric
     /// for lost writes, the value comes from that metric. Otherwise it comes from the lab's violated invariants.
     fn lost_writes_row(&self, scenes: &[Scene]) -> Option<Figure> {
-        let ComparisonKind::Labs(pair) = self.kind else { return None };
-        if pair.writes == [None, None] {
+        let has_writes = |side: &Side| !side.session.lab().durability.is_empty();
+        if !matches!(self.kind, ComparisonKind::Labs(_)) || !self.sides().iter().any(has_writes) {
             return None;
         }
 
         let texts = scenes.iter().zip(self.sides()).map(|(scene, side)| {
-            let durability_invariants =
-                pair.writes[usize::from(side.session.lab().id != pair.labs[0])];
+            let durability_invariants = side.session.lab().durability;
             if let Some(metric) =
                 scene.metrics.iter().find(|metric| metric.name == WRITES_LOST_METRIC)
             {
                 return metric.value.to_string();
             }
-            let Some(durability_invariants) = durability_invariants else {
+            if durability_invariants.is_empty() {
                 return NOT_APPLICABLE.to_string();
-            };
+            }
 
             let broken =
                 scene.violations.iter().find(|v| durability_invariants.contains(&v.invariant));

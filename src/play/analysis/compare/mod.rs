@@ -4,41 +4,50 @@
 //! acting in the past, one script under several setups (variant, parameter or seed), or one script in two labs. Each
 //! side has its own session. Time advances in all sessions together, and the learner's actions apply to all sessions.
 //! The results are computed from the runs: the first [difference](Difference), the [outcome](Outcome) over time, the
-//! [score](Score) and the [metrics](Figure). A [`Question`] is a lab's written entrance to a comparison.
+//! [score](Score), its [`Luck`] and the [metrics](Figure). An [`Alternative`] compares the learner's own run with its
+//! replays, and a [`Question`] is a lab's written alternative.
 
 mod actions;
+mod address;
+mod alternative;
 mod designs;
 mod difference;
+mod luck;
 mod metrics;
-pub mod pairs;
 mod playback;
 mod question;
+mod rehearsal;
 mod request;
 mod score;
+mod shorthand;
 mod table;
 mod undo;
-mod what_if;
 
-use crate::analysis::compare::pairs::Pair;
+use faultline_kit::pair::Pair;
 use faultline_sim::{NodeId, SharedSort, Span, StepIndex, Time, tr};
 
-use crate::script::{Line, Script, TIME_MAX, Trigger};
+use crate::replay::PastActions;
+use crate::script::{Action, Line, Script, TIME_MAX, Trigger};
+use crate::session::KnownRun;
 use crate::{ActionFilter, CHANGE_MAX, Halt, STEPS_MAX, Session};
 
 pub use actions::ActionResults;
+pub use address::OwnRun;
+pub use alternative::Alternative;
 pub use designs::DesignBaseline;
 pub use difference::{ComparedState, Difference, Divergence};
+pub use luck::{DRAWS, Dot, Dots, Luck};
 pub use metrics::{Figure, FigureCell, NOT_APPLICABLE};
 pub use playback::Move;
 pub use question::{ExpectedChange, Question, QuestionSide};
-pub use request::{ComparisonRequest, story_for};
+pub use rehearsal::Skipped;
+pub use request::ComparisonRequest;
 pub use score::{Score, ScoreRow};
 pub use table::{AspectRow, Measured, MeasuredRun, Sweep};
 pub use undo::Reversal;
-pub use what_if::Skipped;
 
-use score::Baselines;
-use what_if::Rehearsal;
+use rehearsal::Rehearsal;
+use score::WindowStart;
 
 /// Maximum number of runs in a comparison.
 pub const SIDES_MAX: usize = 4;
@@ -62,6 +71,25 @@ pub struct SideSetup {
     pub what: String,
     /// The script that this side plays, including its setup.
     pub script: Script,
+    source: SideSource,
+}
+
+/// The origin of a side's run.
+#[derive(Clone, PartialEq)]
+enum SideSource {
+    /// The side's script.
+    Script,
+    /// The same, in a run that has been computed already.
+    Known(KnownRun),
+    /// The actions of another run. The script has only the setup.
+    Replay(PastActions),
+}
+
+impl SideSetup {
+    /// Creates a side that follows a script.
+    pub fn new(name: String, what: String, script: Script) -> SideSetup {
+        SideSetup { name, what, script, source: SideSource::Script }
+    }
 }
 
 /// How the sides of a comparison are related.
@@ -84,15 +112,16 @@ pub struct Runs {
     action_count: u32,
     /// The time up to which the runs are precomputed, once it is known.
     precompute_target: Option<Time>,
-    /// Whether the runs repeat one that the learner has made, and so end where that ends.
-    is_replay: bool,
+    /// The setups with which the runs repeat one that the learner has made. They then end where that ends.
+    alternative: Option<Alternative>,
     /// The replays that must still become the scripts of their sides.
     rehearsals: Vec<Rehearsal>,
     /// The question that names the sides and chooses the measures.
     question: Option<Question>,
     /// The actions that a side could not take.
     skipped: Vec<Skipped>,
-    baseline: Option<Baselines>,
+    /// For each side, the time at which its measures begin, and its totals then.
+    window_starts: Vec<(Time, WindowStart)>,
 }
 
 /// One run in a comparison.
@@ -115,25 +144,24 @@ impl Runs {
         }
         let parts = &parts[..parts.len().min(SIDES_MAX)];
         let sides = parts.iter().map(Side::new).collect::<Result<Vec<Side>, String>>()?;
-        Ok(Runs::of_sides(kind, sides))
+
+        let mut rehearsals = Vec::new();
+        for (side, part) in parts.iter().enumerate() {
+            if let SideSource::Replay(actions) = &part.source {
+                rehearsals.push(Rehearsal::new(side, &part.script.setup, actions.clone())?);
+            }
+        }
+        Ok(Runs { rehearsals, ..Runs::of_sides(kind, sides) })
     }
 
     /// Starts the runs of a request. Fails like [`Runs::new`].
     pub fn open(request: &ComparisonRequest) -> Result<Runs, String> {
-        let rehearsals = request.replays.iter().map(|(side, actions)| {
-            Rehearsal::new(*side, &request.parts[*side].script.setup, actions.clone())
-        });
-
         let mut runs = Runs {
-            is_replay: !request.replays.is_empty(),
-            rehearsals: rehearsals.collect::<Result<_, _>>()?,
+            alternative: request.alternative.clone(),
             question: request.question.clone(),
             skipped: request.skipped.clone(),
             ..Runs::new(request.kind, &request.parts)?
         };
-        if let Some(run) = &request.known_run {
-            runs.sides[0].session = run.session();
-        }
         runs.name_sides();
         Ok(runs)
     }
@@ -152,11 +180,11 @@ impl Runs {
             sides,
             action_count: 0,
             precompute_target: None,
-            is_replay: false,
+            alternative: None,
             rehearsals: Vec::new(),
             question: None,
             skipped: Vec::new(),
-            baseline: None,
+            window_starts: Vec::new(),
         }
     }
 
@@ -212,7 +240,7 @@ impl Runs {
         }
         self.name_sides();
 
-        let settle = if self.is_replay || self.kind == ComparisonKind::Runs {
+        let settle = if self.is_replay() || self.kind == ComparisonKind::Runs {
             Span::ZERO
         } else {
             SETTLE_TIME
@@ -228,13 +256,39 @@ impl Runs {
     /// Returns the share of the preparation that is done, if the request names the time at which it ends.
     pub fn progress(&self, request: &ComparisonRequest) -> Option<f64> {
         let end = request.at?.0.max(1) as f64;
-        let rehearsals = self.rehearsals.iter().map(Rehearsal::clock);
-        let known = usize::from(request.known_run.is_some());
-        let clocks = rehearsals.chain(self.sides[known..].iter().map(Side::computed_until));
+        let share = |time: Time| (time.0 as f64 / end).min(1.0);
+        let parts = request.parts.iter().zip(&self.sides);
+        let pending = parts.filter(|(part, _)| !matches!(part.source, SideSource::Known(_)));
 
-        let finished = request.replays.len() - self.rehearsals.len();
-        let done = clocks.map(|it| (it.0 as f64 / end).min(1.0)).sum::<f64>() + finished as f64;
-        Some(done / (self.sides.len() - known + request.replays.len()) as f64)
+        let shares: Vec<f64> = pending.map(|(_, side)| share(side.computed_until())).collect();
+        Some(shares.iter().sum::<f64>() / shares.len().max(1) as f64)
+    }
+
+    /// Returns the time at which the last of the scripts has stopped, if each has a `stop`.
+    pub fn stop_time(&self) -> Option<Time> {
+        let stop = |side: &Side| {
+            let lines = &side.session.followed()?.lines;
+            side.session.line_completed_at(lines.iter().position(|it| it.act == Action::Stop)?)
+        };
+        self.sides.iter().map(stop).try_fold(Time::ZERO, |last, time| Some(last.max(time?)))
+    }
+
+    /// Returns whether the runs have had different actions, or have different faults of their setups.
+    pub fn have_different_faults(&self) -> bool {
+        let actions = |side: &Side| {
+            let inputs = side.session.inputs();
+            inputs.map(|it| (it.time, std::mem::discriminant(&it.input))).collect::<Vec<_>>()
+        };
+        let flaws = |side: &Side| {
+            side.session.run_at_end().faults().iter().filter(|it| it.flaw.is_some()).count()
+        };
+
+        let [first, others @ ..] = &self.sides[..] else { return false };
+        others.iter().any(|it| {
+            self.kind == ComparisonKind::Runs
+                || actions(it) != actions(first)
+                || flaws(it) != flaws(first)
+        })
     }
 
     /// Returns the time of the first action in any run.
@@ -352,7 +406,13 @@ impl Runs {
     /// that was enough.
     fn find_differences(&mut self, max_steps: u64) -> bool {
         // A question is answered by its measures, and this search needs the text of every step.
-        if matches!(self.kind, ComparisonKind::Labs(_)) || self.question.is_some() {
+        self.question.is_some() || self.find_first_differences(max_steps)
+    }
+
+    /// Looks for the [first difference](Side::differs) of each side in up to `max_steps` further steps, unless the labs
+    /// differ. Returns whether that was enough.
+    pub fn find_first_differences(&mut self, max_steps: u64) -> bool {
+        if matches!(self.kind, ComparisonKind::Labs(_)) {
             return true;
         }
 
@@ -367,9 +427,14 @@ impl Runs {
 
 impl Side {
     fn new(part: &SideSetup) -> Result<Side, String> {
-        let SideSetup { name, what, script } = part.clone();
-        let session = Session::play_script(&script).map_err(|why| format!("{name}: {why}"))?;
-        Ok(Side::from_session(name, what, session))
+        let SideSetup { name, what, script, source } = part;
+        let session = match source {
+            SideSource::Known(run) => run.session(),
+            SideSource::Script | SideSource::Replay(_) => {
+                Session::play_script(script).map_err(|why| format!("{name}: {why}"))?
+            }
+        };
+        Ok(Side::from_session(name.clone(), what.clone(), session))
     }
 
     fn from_session(name: String, what: String, session: Session) -> Side {

@@ -15,7 +15,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{Input, tr};
 
 use crate::Session;
-use crate::analysis::measure::Measure;
+use crate::analysis::measure::Growth;
 use crate::script::choose;
 use crate::story::Story;
 
@@ -29,8 +29,10 @@ pub struct Question {
     pub id: &'static str,
     /// The side that the learner usually has, and the side that the question asks about.
     pub sides: Vec<QuestionSide>,
+    /// The settings that both sides get, so that they differ in one thing only.
+    shared: Vec<(&'static str, &'static str)>,
     /// The measures, each with the way in which the second side differs after [the case](Question::case).
-    pub measures: Vec<(Measure, Option<ExpectedChange>)>,
+    pub measures: Vec<(Growth, Option<ExpectedChange>)>,
     /// The buttons, actions and waits after which the lab's tests check the measures.
     pub case: &'static str,
 }
@@ -63,14 +65,38 @@ impl Question {
         Story::parse_head(lab.story, lab).unwrap_or_default().questions
     }
 
+    /// Returns the lab's question that compares a session's run with exactly this setup, if there is one.
+    pub fn about(session: &Session, other: &Setup) -> Option<Question> {
+        Question::all(session.lab()).into_iter().find(|question| {
+            let [asked, own] = question.asked_and_own(session);
+            asked.lab == session.lab().id
+                && own.describes(session)
+                && asked.applied_to(session.setup()).as_ref() == Ok(other)
+        })
+    }
+
+    /// Returns a setup with those of the shared settings that its lab has.
+    pub(super) fn with_shared_settings(&self, setup: &Setup) -> Result<Setup, String> {
+        let lab = setup.lab();
+        let mut setup = setup.clone();
+        let mut known = self.shared.iter().filter(|(name, _)| lab.param(name).is_some());
+        known.try_for_each(|(name, value)| choose(&mut setup, name, value))?;
+        Ok(setup)
+    }
+
+    pub(super) fn shared_names(&self) -> Vec<&'static str> {
+        self.shared.iter().map(|(name, _)| *name).collect()
+    }
+
     pub(crate) fn new(heading: Heading<'static>) -> Question {
         Question { id: heading.id, ..Question::default() }
     }
 
     pub(crate) fn read_field(&mut self, field: &Field<'static>, lab: &Lab) -> Result<(), String> {
-        let measure = |change| Measure::since_baseline(field.value, lab).map(|it| (it, change));
+        let measure = |change| Growth::named(field.value, lab).map(|it| (it, change));
         match (field.key, field.qualifier) {
             ("side", settings) => self.sides.push(QuestionSide::parse(field.value, settings, lab)?),
+            ("both", "") => self.shared = QuestionSide::parse("", field.value, lab)?.settings,
             ("more", "") => self.measures.push(measure(Some(ExpectedChange::More))?),
             ("less", "") => self.measures.push(measure(Some(ExpectedChange::Less))?),
             ("also", "") => self.measures.push(measure(None)?),
@@ -84,7 +110,7 @@ impl Question {
             ("case", "") => self.case = field.value,
             _ => {
                 return Err(
-                    "expected `side SETTINGS:`, `design:`, `more:`, `less:`, `also:` or `case:`"
+                    "expected `side SETTINGS:`, `both:`, `design:`, `more:`, `less:`, `also:` or `case:`"
                         .into(),
                 );
             }

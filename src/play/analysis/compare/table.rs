@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::compare::pairs::{Aspect, AspectTest, Pair};
 use crate::explain::names::words::format_span;
 use crate::script::{Action, read_with};
 use crate::{Limits, Problem, ProblemKind, Script, watch_script};
+use faultline_kit::pair::{Aspect, AspectTest, Pair};
 use faultline_kit::{Lab, Run};
 use faultline_sim::language::translate;
 use faultline_sim::{Cause, Condition, Look, NodeId, Span, Step, Time, tr, trn};
@@ -22,6 +22,7 @@ const FAULT_TIME: &str = "2s";
 /// Runs all experiments of a comparison table, one at a time.
 pub struct Sweep {
     pair: &'static Pair,
+    labs: [&'static Lab; 2],
     planned_runs: Vec<PlannedRun>,
     /// The results of the completed runs, in the order in which they were planned.
     observations: Vec<RunObservation>,
@@ -96,11 +97,10 @@ pub struct MeasuredRun {
 }
 
 impl Sweep {
-    /// Plans the experiments that the pair's table needs. Fails if either of its labs is missing from `labs`.
-    pub fn new(pair: &'static Pair, labs: &[&'static Lab]) -> Result<Sweep, String> {
-        let both = pair
-            .both(labs)
-            .ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = pair.id))?;
+    /// Plans the experiments for the table of the pair with this id. Fails if either of its labs is missing from `labs`.
+    pub fn new(id: &str, labs: &[&'static Lab]) -> Result<Sweep, String> {
+        let (pair, both) = Pair::find(id, labs)
+            .ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = id))?;
         let mut experiments: Vec<Experiment> = Vec::new();
         for measure in pair.table.iter().flat_map(|aspect| aspect.measures) {
             let wanted = experiment_for(*measure);
@@ -120,7 +120,7 @@ impl Sweep {
             }
         }
 
-        Ok(Sweep { pair, planned_runs: jobs, observations: Vec::new() })
+        Ok(Sweep { pair, labs: both, planned_runs: jobs, observations: Vec::new() })
     }
 
     /// Returns the number of completed runs and the total.
@@ -249,9 +249,9 @@ impl Sweep {
                     runs = runs.len()
                 )
             }
-            AspectTest::WritesLost => match self.pair.writes[lab] {
-                None => tr!("not applicable: no writes").to_string(),
-                Some(durability_invariants) => {
+            AspectTest::WritesLost => match self.labs[lab].durability {
+                [] => tr!("not applicable: no writes").to_string(),
+                durability_invariants => {
                     let lost = count(&|observation| {
                         observation
                             .violations

@@ -5,19 +5,21 @@
 //! | `elections`, `downtime`, `delay(s1)` | a reading at the end of the run |
 //! | `MOMENT to MOMENT` | the time from the first [moment](Milestone) to the second, if both occurred |
 
+mod growth;
 mod milestone;
 mod recorder;
 
 use std::fmt;
 
+use faultline_kit::Lab;
 use faultline_kit::condition::Facts;
-use faultline_kit::{Lab, Run};
 use faultline_sim::faults::FaultStage;
 use faultline_sim::language::{number, translate};
 use faultline_sim::{ReadingKind, Span, Unit};
 
 use crate::explain::names::labels::reading_label;
 use crate::script::{Condition, Script, Term};
+pub use growth::{Baseline, Growth};
 pub use milestone::Milestone;
 pub(crate) use recorder::MeasureRecorder;
 
@@ -45,17 +47,8 @@ pub struct Measure {
 pub enum Window {
     /// The run so far. The measure is the reading's present value.
     Run,
-    /// The time since a [`Baseline`], which a comparison takes at its first action.
-    SinceBaseline,
     /// The time from the first moment to the next occurrence of the second. The reading is the clock.
     Between(Milestone, Milestone),
-}
-
-/// A run's totals at the start of a window. The default is the start of the run.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Baseline {
-    total: u64,
-    waited: (Span, u64),
 }
 
 impl Measure {
@@ -75,13 +68,6 @@ impl Measure {
                 Err(format!("`{text}` is not a measure; use one of {names}, or `MOMENT to MOMENT`"))
             }
         }
-    }
-
-    /// Returns the growth of the reading with this name since a baseline.
-    pub fn since_baseline(name: &str, lab: &Lab) -> Result<Measure, String> {
-        let reading =
-            lab.reading(name).ok_or_else(|| format!("the lab has no reading `{name}`"))?;
-        Measure::of(reading.into(), Window::SinceBaseline)
     }
 
     fn of(term: Term, window: Window) -> Result<Measure, String> {
@@ -133,29 +119,6 @@ impl Measure {
         self.term.value(facts)?.amount()
     }
 
-    /// Records a run's current totals.
-    pub fn baseline(&self, run: &dyn Run) -> Baseline {
-        Baseline {
-            total: self.value(&Facts::of(run)).unwrap_or(0),
-            waited: run.requests().waited(),
-        }
-    }
-
-    /// Returns the value for the time since a baseline. Most readings are totals, whose growth counts.
-    pub fn since(&self, baseline: Baseline, run: &dyn Run) -> Option<u64> {
-        let value = self.value(&Facts::of(run))?;
-        match self.term.reading.name {
-            "time to notice" => Some(value),
-            "mean wait" => {
-                let (time, requests) = run.requests().waited();
-                time.us()
-                    .saturating_sub(baseline.waited.0.us())
-                    .checked_div(requests - baseline.waited.1)
-            }
-            _ => Some(value.saturating_sub(baseline.total)),
-        }
-    }
-
     /// Returns the English name under which learners see the reading.
     pub fn label(&self, lab: &Lab) -> &'static str {
         reading_label(lab, self.term.reading.name)
@@ -179,7 +142,7 @@ impl Measure {
 impl fmt::Display for Measure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.window {
-            Window::Run | Window::SinceBaseline => self.term.fmt(f),
+            Window::Run => self.term.fmt(f),
             Window::Between(from, to) => write!(f, "{from} to {to}"),
         }
     }

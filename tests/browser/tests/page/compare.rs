@@ -543,7 +543,7 @@ fn one_question_shows_the_run_without_its_mechanism_and_survives_a_reload() {
     ask_about_a_hang(&page, Page::click);
     let shown = (clock_text(&page), page.text_of(".compare-result"));
     assert!(
-        shown.1.contains(" with a breaker and ") && shown.1.ends_with(" without a breaker."),
+        shown.1.contains(" with a breaker and ") && shown.1.contains(" without a breaker."),
         "{shown:?}"
     );
     page.wait_for_text("No breaker");
@@ -560,13 +560,49 @@ fn one_question_shows_the_run_without_its_mechanism_and_survives_a_reload() {
 }
 
 #[test]
+fn a_dot_shows_its_pair_and_the_browsers_back_returns_to_the_lab() {
+    let page = Page::open("#/lab/raft");
+    page.set_viewport_size(1366, 650);
+    page.click("Explore");
+    page.click("Kill n4…");
+    page.click("Play");
+    page.wait_until(
+        "the election",
+        "parseFloat(document.querySelector('.clock').textContent) > 1.8",
+    );
+    page.click("Pause");
+    page.choose_menu_item("What if…", "With three servers");
+    page.wait_until(
+        "the dots",
+        "document.querySelectorAll('.dots')[0]?.querySelectorAll('circle').length === 20",
+    );
+
+    let dot = page.centre_of("document.querySelector('.dots circle')");
+    ["mousePressed", "mouseReleased"].into_iter().for_each(|it| page.send_mouse_event(it, dot));
+    page.wait_for_text("These are your actions with the seed");
+    let rank = "document.querySelector('.dots').getAttribute('aria-valuenow')";
+    page.wait_until("the lowest dot", &format!("{rank} === '1'"));
+    page.press_key("ArrowRight");
+    page.wait_until("the next dot", &format!("{rank} === '2'"));
+
+    page.wait_until("the link", "/draw=[1-9]/.test(location.hash)");
+    page.reload();
+    page.wait_for_text("These are your actions with the seed");
+    page.wait_for_control("What if…");
+
+    page.back();
+    page.wait_for_control("Restart n4…");
+    assert!(page.route().contains("/lab/raft"), "{}", page.route());
+}
+
+#[test]
 fn a_phone_keeps_the_numbers_and_the_lanes_in_view_and_switches_the_picture() {
     let page = Page::blank();
     page.set_viewport_size(390, 664);
     page.goto("#/lab/breaker");
     ask_about_a_hang(&page, Page::touch_tap);
     assert!(!page.text().contains("No breaker"));
-    page.touch_tap("Without a breaker Requests not served…");
+    page.touch_tap("Without a breaker");
     page.wait_for_text("No breaker");
 
     for scroll in [0, 1_000] {

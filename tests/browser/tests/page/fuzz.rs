@@ -1,7 +1,6 @@
 //! Operates every route at random, by pointer and by keyboard. The page must not crash or log an error.
 
 use browser::Page;
-use faultline_play::analysis::compare::pairs::PAIRS;
 use serde_json::json;
 use std::time::Duration;
 
@@ -18,7 +17,8 @@ fn routes_to_fuzz() -> Vec<String> {
         0 => format!("#/lab/{}", lab.id),
         _ => format!("#/embed/lab/{}", lab.id),
     });
-    let pairs = PAIRS.iter().map(|pair| format!("#/compare/{}", pair.id));
+    let pairs = faultline::labs::ALL.iter().filter_map(|lab| lab.pair);
+    let pairs = pairs.map(|pair| format!("#/compare/{}", pair.name.id));
     let others = ["#/", "#/glossary", "#/keys", "#/about", "#/embed/compare/raft"];
     others.map(str::to_string).into_iter().chain(pairs).chain(labs).collect()
 }

@@ -65,7 +65,7 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
     page.wait_for_text("All 20 runs are finished.");
 
     let script = page.eval("document.querySelector('[name=script]').value");
-    assert!(script.as_str().unwrap().contains("crash leader"), "{script}");
+    assert!(script.as_str().unwrap().contains(&format!("crash n{number}")), "{script}");
     assert_eq!(summary_row(&page, 0)[2], "0", "every run elects a new leader");
 
     page.eval("document.querySelector('.runs-list').closest('details').open = true");

@@ -1,7 +1,13 @@
 //! *What if…*, and the playground with which *Explore* begins.
 
+mod batches;
+mod luck;
+mod meaning;
+mod measures;
+mod memory;
+
 use faultline::labs::{ALL, find};
-use faultline_controller::{ComparisonMsg, Edit, Effect, PlaybackMsg, StoryMsg};
+use faultline_controller::{ComparisonMsg, Edit, PlaybackMsg, StoryMsg};
 use faultline_play::analysis::compare::{Question, Score};
 use faultline_play::story::Story;
 use faultline_play::{REPLAY_MAX, Session};
@@ -75,8 +81,16 @@ fn every_lab_has_a_question_and_those_about_two_labs_show_their_difference() {
 #[test]
 fn a_breaker_saves_requests_after_a_hang_and_costs_some_after_a_crash() {
     for (place, ms, sentence) in [
-        (0, 4_000, "Requests not served: 68 with a breaker and 155 without a breaker."),
-        (1, 8_000, "Requests not served: 101 with a breaker and 80 without a breaker."),
+        (
+            0,
+            4_000,
+            "Requests not served: 68 with a breaker and 155 without a breaker. Mean wait: 135 ms with a breaker and 765 ms without a breaker.",
+        ),
+        (
+            1,
+            8_000,
+            "Requests not served: 101 with a breaker and 80 without a breaker. Mean wait: 129 ms with a breaker and 349 ms without a breaker.",
+        ),
     ] {
         let mut player = explore("breaker");
         player.send(PlaybackMsg::Seek(Time(2_000_000)));
@@ -124,11 +138,7 @@ fn a_question_replays_the_run_exactly_and_leaves_it_as_it_was() {
             if *player.session().setup() == own.setup {
                 assert_eq!(player.session().digest(), before.1, "{case}");
             } else {
-                assert_eq!(
-                    (lab.id, question.id),
-                    ("raft", "bully"),
-                    "only a job changes the first side"
-                );
+                assert!(score(&player).departure.contains("on both sides"), "{case}");
             }
 
             for script in [0, 1].map(|side| player.controller.session(side).script()) {
@@ -188,12 +198,15 @@ fn later_actions_and_their_repairs_follow_the_role_from_either_side() {
 #[test]
 fn a_skipped_action_is_named_until_it_is_undone() {
     let mut player = explore("raft");
-    player.act("crash n5");
-    ask(&mut player, "three-servers");
-    let skipped = "“With three servers” could not take the action “Kill n5”, so the numbers are not comparable.";
+    player.act("crash c2");
+    let mut other = player.session().setup().clone();
+    other.set_param("clients", 0).unwrap();
+    player.send(ComparisonMsg::CompareWith(other, None));
+    let skipped =
+        "“Clients 0” could not take the action “Kill c2”, so the numbers are not comparable.";
     assert_eq!(score(&player).skipped, skipped);
 
-    player.act("restart n5");
+    player.act("restart c2");
     assert_eq!(score(&player).skipped, format!("{skipped} 1 more action was skipped."));
     player.send(Edit::Undo);
     assert_eq!(score(&player).skipped, skipped);
@@ -201,7 +214,7 @@ fn a_skipped_action_is_named_until_it_is_undone() {
     // This action came before the question.
     player.send(Edit::Undo);
     assert_eq!((score(&player).skipped.as_str(), player.crashed_nodes(0).len()), ("", 0));
-    assert_eq!(names(&player), ["With five servers", "With three servers"]);
+    assert_eq!(names(&player), ["Clients 2", "Clients 0"]);
 }
 
 #[test]
@@ -237,7 +250,7 @@ fn playback_goes_on_in_both_runs_and_returns_with_the_later_actions() {
 }
 
 #[test]
-fn a_linked_comparison_returns_to_its_first_run() {
+fn a_linked_comparison_returns_to_the_learners_run() {
     let mut player = explore("breaker");
     press(&mut player, 0);
     wait(&mut player, 2_000);
@@ -245,12 +258,7 @@ fn a_linked_comparison_returns_to_its_first_run() {
 
     let mut linked = Player::open(&player.shared_route(), STILL);
     linked.send(ComparisonMsg::Close);
-    let Some(Effect::Navigate(hash)) =
-        linked.effects.iter().find(|it| matches!(it, Effect::Navigate(_)))
-    else {
-        panic!("{:?}", linked.effects)
-    };
-    assert_eq!(Player::open(hash, STILL).session().digest(), player.session().digest());
+    assert_eq!(linked.session().digest(), player.session().digest());
 }
 
 #[test]
@@ -303,14 +311,15 @@ fn explore_has_the_playground_but_keeps_the_run_of_a_stop() {
 }
 
 #[test]
-fn during_a_hang_requests_that_still_wait_are_not_served_either() {
+fn during_a_hang_requests_that_still_wait_are_shown_and_decide_nothing() {
     let mut player = explore("breaker");
     press(&mut player, 0);
     wait(&mut player, 10_000);
     ask(&mut player, "no-breaker");
 
-    let values = &score(&player).rows[0].values;
-    assert_eq!(values[0], values[1]);
+    let row = &score(&player).rows[0];
+    assert_eq!((&row.values[..], &row.waiting[..]), (&[Some(100), Some(90)][..], &[1, 11][..]));
+    assert!(!row.is_highest(0));
     assert!(score(&player).sentence.starts_with("Mean wait"), "{}", score(&player).sentence);
 }
 

@@ -9,18 +9,14 @@ use crate::RUNS_MAX;
 use crate::analysis::compare::{ComparisonKind, Figure, Runs, SideSetup};
 use crate::testing::{ms, parse_ring_script};
 
-/// Returns two prepared runs. Only the second run has a node n4, so the first run rejects actions on n4.
+/// Returns two prepared runs that take actions by name. Only the second run has a node n4, so the first run rejects actions on n4.
 fn prepared_comparison() -> Runs {
-    let side = |nodes: u8| SideSetup {
-        name: format!("{nodes} nodes"),
-        what: String::new(),
-        script: parse_ring_script(&format!(
-            "lab ring nodes={nodes}\n300ms crash n1\n600ms restart n1"
-        ))
-        .unwrap(),
+    let side = |nodes: u8| {
+        let script = format!("lab ring nodes={nodes}\n300ms crash n1\n600ms restart n1");
+        SideSetup::new(format!("{nodes} nodes"), String::new(), parse_ring_script(&script).unwrap())
     };
 
-    let mut runs = Runs::new(ComparisonKind::Setups, &[side(3), side(4)]).unwrap();
+    let mut runs = Runs::new(ComparisonKind::Runs, &[side(3), side(4)]).unwrap();
     while !runs.prepare(10_000) {}
     runs
 }

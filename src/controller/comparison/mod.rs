@@ -3,26 +3,32 @@
 //! The page downloads this code only when it is needed. So the rest of the controller calls it only through function
 //! pointers: those of a [`ComparisonCall`] and of an open comparison.
 
+mod luck;
+mod own_run;
+
 use std::mem::{replace, take};
 use std::rc::Rc;
 
 use faultline_kit::{Lab, Setup, Witness, catalogue};
 use faultline_play::analysis::compare::{
-    ComparisonKind, ComparisonRequest, Difference, Divergence, Figure, Question, Runs, Score, Side,
-    Sweep,
+    Alternative, ComparisonKind, ComparisonRequest, Difference, Divergence, Figure, Luck, Question,
+    Runs, Score, Side, Sweep,
 };
 use faultline_play::script::read_with;
 use faultline_play::share::link::{Link, Playhead};
 use faultline_play::{EditResult, Session};
 use faultline_sim::language::join_sentences;
-use faultline_sim::{Span, Time, tr};
+use faultline_sim::{Input, Span, Time, tr};
 
+use crate::arrival::Arrival;
 use crate::descriptions::describe_invalid_actions;
 use crate::playback::Driver;
 use crate::{
-    ComparisonMsg, Controller, Effect, Environment, FocusTarget, Host, Markers, Message, Pace,
-    PartitionDraft, Playback, RunDisplay, SelectionState, Shared,
+    ComparisonMsg, Controller, Effect, Environment, FocusTarget, Host, LabRequest, Markers,
+    Message, Pace, PartitionDraft, Playback, Preferences, Redraw, RunDisplay, SavedRun,
+    SelectionState, Shared,
 };
+use own_run::{OwnAddress, OwnEdit};
 
 /// Number of steps per time slice, chosen so that a slice causes no noticeable delay.
 const STEPS_PER_SLICE: u64 = 1_500;
@@ -34,7 +40,7 @@ const SPEED_MIN: Span = Span::from_ms(200);
 /// A [`ComparisonMsg`], with the code that handles it.
 pub struct ComparisonCall {
     message: ComparisonMsg,
-    handle: fn(&mut Controller, ComparisonMsg),
+    handle: fn(&mut Controller, ComparisonMsg) -> Option<Redraw>,
 }
 
 impl From<ComparisonMsg> for Message {
@@ -44,8 +50,8 @@ impl From<ComparisonMsg> for Message {
 }
 
 impl ComparisonCall {
-    pub(crate) fn apply(self, controller: &mut Controller) {
-        (self.handle)(controller, self.message);
+    pub(crate) fn apply(self, controller: &mut Controller) -> Option<Redraw> {
+        (self.handle)(controller, self.message)
     }
 }
 
@@ -63,17 +69,20 @@ pub struct ComparisonState {
     pub metrics: Vec<Figure>,
     /// The runs' verdicts at the playhead.
     pub verdicts: Vec<Figure>,
+    /// Whether each run needs a lane of faults of its own.
+    pub have_different_faults: bool,
     /// The first time at which the outcomes differ.
     pub divergence: Option<Divergence>,
     /// For each run, the time and description of its first difference from the first run. The first run's own entry is
     /// the earliest of these differences.
     pub differences: Vec<Option<(Time, String)>>,
-    /// The message that compared the lab's own run, and can do so again.
-    opener: Option<ComparisonMsg>,
+    /// The same actions with other seeds, once they have been started.
+    luck: Option<Luck>,
     /// Whether playback continues once the runs are ready.
     resumes: bool,
-    update_results: fn(&mut ComparisonState, &mut Runs),
-    reopen: fn(&mut Controller, fn(&mut Controller)),
+    update_results: fn(&mut Controller),
+    act: fn(&mut Controller, usize, &[Input]) -> bool,
+    reopen: fn(&mut Controller, OwnEdit<'_>),
     close: fn(&mut Controller),
     retranslate: fn(&mut Controller, Option<&ComparisonRequest>),
 }
@@ -87,11 +96,13 @@ impl ComparisonState {
             score: Score::default(),
             metrics: Vec::new(),
             verdicts: Vec::new(),
+            have_different_faults: false,
             divergence: None,
             differences: Vec::new(),
-            opener: None,
+            luck: None,
             resumes: false,
             update_results,
+            act: Controller::act_in_own_run,
             reopen: Controller::reopen_after,
             close: Controller::close_comparison,
             retranslate,
@@ -107,21 +118,50 @@ pub struct SuspendedLab {
     selection: SelectionState,
     markers: Markers,
     draft_partition: Option<Shared<PartitionDraft>>,
+    address: OwnAddress,
+    /// The moment that the run has still to reach, if a link has opened it.
+    arrival: Option<Arrival>,
 }
 
 impl Controller {
-    /// Opens a comparison that has its own URL. Fails if a run cannot start.
+    /// Opens a comparison that has its own URL. Without a host, the learner's run in that URL is opened beneath it,
+    /// together with the `saved_runs`. Fails if a run cannot start.
     pub fn open_comparison(
         request: &ComparisonRequest,
+        saved_runs: Vec<SavedRun>,
         host: Option<Rc<dyn Host>>,
+        preferences: Preferences,
         environment: Environment,
     ) -> Result<(Controller, Vec<Effect>), String> {
-        let runs = Runs::open(request)?;
-        let playback = initial_playback(runs.sides()[0].session());
-        let mut controller = Controller::new(runs, playback, host, environment);
-        controller.show_notices(&request.notices);
-        controller.begin_comparison(ComparisonState::new(request.clone()));
+        let mut request = request.clone();
+        let notices = request.notices.clone();
 
+        let mut controller = match request.own.take().filter(|_| host.is_none()) {
+            Some(own) => {
+                let lab = LabRequest { saved_runs, ..LabRequest::read(own.lab, &own.query) };
+                let (mut controller, _) =
+                    Controller::open_lab(&lab, None, preferences, environment);
+                if let Some(draw) = own.draw {
+                    request.adopt(controller.session(0), draw);
+                }
+
+                let toast = controller.notifier.toast.take();
+                let runs = Runs::open(&request)?;
+                controller.suspend_lab(runs);
+                controller.effects.clear();
+                controller.has_requested_frame = false;
+                controller.notifier.toast = toast;
+                controller
+            }
+            None => {
+                let runs = Runs::open(&request)?;
+                let playback = initial_playback(runs.sides()[0].session());
+                Controller::new(runs, playback, host, environment)
+            }
+        };
+
+        controller.show_notices(&notices);
+        controller.begin_comparison(ComparisonState::new(request));
         let effects = controller.take_effects();
         Ok((controller, effects))
     }
@@ -148,8 +188,8 @@ impl Controller {
     }
 
     pub(crate) fn update_comparison_results(&mut self) {
-        if let Some(comparison) = self.comparison.as_mut().filter(|it| !it.is_preparing) {
-            (comparison.update_results)(comparison, &mut self.runs);
+        if let Some(comparison) = self.comparison.as_ref().filter(|it| !it.is_preparing) {
+            (comparison.update_results)(self);
         }
     }
 
@@ -161,28 +201,23 @@ impl Controller {
 
     /// Returns the lab's run, if the open comparison replays it.
     pub(crate) fn replayed_runs(&self) -> Option<&Runs> {
-        self.comparison.as_ref()?.opener.as_ref()?;
-        Some(&self.suspended_lab.as_ref()?.runs)
+        Some(&self.suspended_lab.as_ref().filter(|_| self.runs.is_replay())?.runs)
     }
 
-    /// Performs an edit. If it `reaches_back` before the comparison, it edits the lab's run, which is compared again.
-    pub(crate) fn edit_own_run(&mut self, reaches_back: bool, edit: fn(&mut Controller)) {
-        match &self.comparison {
-            Some(it) if reaches_back && it.opener.is_some() => (it.reopen)(self, edit),
-            _ => edit(self),
+    /// Performs an edit. If a comparison replays the lab's run, that run is edited and compared again.
+    pub(crate) fn edit_own_run(&mut self, edit: fn(&mut Controller)) {
+        match self.comparison.as_ref().filter(|_| self.replayed_runs().is_some()) {
+            Some(comparison) => (comparison.reopen)(self, &edit),
+            None => edit(self),
         }
     }
 
-    fn reopen_after(&mut self, edit: fn(&mut Controller)) {
-        let Some(opener) = self.comparison.as_ref().and_then(|it| it.opener.clone()) else {
-            return;
-        };
-        self.close_comparison();
-        edit(self);
-        let toast = self.notifier.toast.take();
-        self.handle_comparison(opener);
-        self.notifier.toast = toast;
-        self.effects.retain(|it| !matches!(it, Effect::Focus(_)));
+    /// Gives an action to the lab's run, if a comparison replays that. Returns whether the shown runs still need it.
+    pub(crate) fn forward_to_own_run(&mut self, side: usize, inputs: &[Input]) -> bool {
+        match self.comparison.as_ref().filter(|_| self.replayed_runs().is_some()) {
+            Some(comparison) => (comparison.act)(self, side, inputs),
+            None => true,
+        }
     }
 
     pub(crate) fn retranslate_comparison(&mut self, opened: Option<&ComparisonRequest>) {
@@ -191,20 +226,21 @@ impl Controller {
         }
     }
 
-    fn handle_comparison(&mut self, message: ComparisonMsg) {
-        let opener = message.clone();
+    fn handle_comparison(&mut self, message: ComparisonMsg) -> Option<Redraw> {
         match message {
             ComparisonMsg::CompareSavedRuns => {
                 if let Some(request) =
                     self.runs.single_session().and_then(ComparisonRequest::of_runs)
                 {
-                    self.suspend_lab_for(request, None);
+                    self.open_above_lab(request);
                 }
             }
-            ComparisonMsg::Ask(question) => self.compare(opener, |it| ask(it, &question)),
+            ComparisonMsg::Ask(question) => self.compare(|it| ask(it, &question)),
             ComparisonMsg::CompareWith(setup, witness) => {
-                self.compare(opener, |it| compare_with(it, setup, witness));
+                self.compare(|it| compare_with(it, setup, witness))
             }
+            ComparisonMsg::ShowDraw(draw) => self.show_draw(draw),
+            ComparisonMsg::MeasureLuck => return self.measure_luck(),
             ComparisonMsg::Close if self.suspended_lab.is_none() => {
                 let session = self.session(0);
                 let link = Link { at: Some(Playhead::of(session)), ..Link::of_run(session, None) };
@@ -214,41 +250,50 @@ impl Controller {
             ComparisonMsg::RunTimeSlice => self.run_slice(),
             ComparisonMsg::MeasureLabPair => self.start_table_measurement(),
         }
+        Some(Redraw::Page)
     }
 
     /// Opens a comparison of the lab's run, in place of any other.
-    fn compare(
-        &mut self,
-        opener: ComparisonMsg,
-        request: impl FnOnce(&Session) -> Result<ComparisonRequest, String>,
-    ) {
+    fn compare(&mut self, request: impl FnOnce(&Session) -> Result<ComparisonRequest, String>) {
         self.close_comparison();
         match self.runs.single_session().map(|session| request(session)) {
-            Some(Ok(request)) => {
-                let opener = (!request.replays.is_empty()).then_some(opener);
-                self.suspend_lab_for(request, opener);
-            }
+            Some(Ok(request)) => self.open_above_lab(request),
             Some(Err(why)) => self.show_input_error(&why),
             None => {}
         }
     }
 
-    /// Opens a comparison in place of the lab. The lab's state is kept until the comparison closes.
-    fn suspend_lab_for(&mut self, request: ComparisonRequest, opener: Option<ComparisonMsg>) {
+    /// Opens a comparison in place of the lab.
+    fn open_above_lab(&mut self, request: ComparisonRequest) {
         let runs = match Runs::open(&request) {
             Ok(runs) => runs,
             Err(why) => return self.show_input_error(&why),
         };
 
-        let resumes = opener.is_some() && matches!(self.playback.driver, Driver::Clock);
+        let resumes = runs.is_replay()
+            && !runs.compares_edit()
+            && matches!(self.playback.driver, Driver::Clock);
+        self.suspend_lab(runs);
+        self.effects.extend([Effect::ComparisonOpened, Effect::Focus(FocusTarget::Comparison)]);
+        self.begin_comparison(ComparisonState { resumes, ..ComparisonState::new(request) });
+    }
+
+    /// Shows these runs. The lab's state is kept until the comparison closes.
+    fn suspend_lab(&mut self, runs: Runs) {
         let mut playback = initial_playback(runs.sides()[0].session());
         playback.is_pause_chosen = self.playback.is_pause_chosen;
         if self.playback.pace.is_fixed {
             playback.pace.fix_speed(self.playback.pace.speed);
         }
 
-        self.playback.pause();
+        let address = OwnAddress::of(self);
+        let arrival = match take(&mut self.playback.driver) {
+            Driver::Arrival(arrival) => Some(arrival),
+            _ => None,
+        };
         self.suspended_lab = Some(SuspendedLab {
+            address,
+            arrival,
             displays: replace(&mut self.displays, RunDisplay::of_each(&runs)),
             runs: replace(&mut self.runs, runs),
             playback: replace(&mut self.playback, playback),
@@ -257,9 +302,6 @@ impl Controller {
             draft_partition: self.draft_partition.take(),
         });
         self.notifier.toast = None;
-
-        self.effects.extend([Effect::ComparisonOpened, Effect::Focus(FocusTarget::Comparison)]);
-        self.begin_comparison(ComparisonState { opener, resumes, ..ComparisonState::new(request) });
     }
 
     fn begin_comparison(&mut self, comparison: ComparisonState) {
@@ -270,17 +312,17 @@ impl Controller {
         self.run_slice();
     }
 
-    /// Returns to the lab, if there is one. Actions taken in the comparison are applied to the lab's run, unless the
-    /// comparison played a prepared scenario. The lab's own run also keeps the playhead, and continues to play.
+    /// Returns to the lab, if there is one. A run that was replayed has the comparison's actions and playhead, and
+    /// continues to play. A saved run that was compared gets the actions now.
     fn close_comparison(&mut self) {
+        self.move_own_run_to_playhead();
+        let actions = self.actions_for_saved_run();
         let Some(lab) = self.suspended_lab.take() else { return };
         let Some(comparison) = self.comparison.take() else { return };
-        let is_scenario = comparison.request.story.is_some();
-        let time = self.runs.clock();
-        let is_playing = self.playback.is_playing() || comparison.resumes;
+        let plays_on = self.runs.is_replay() && (self.playback.is_playing() || comparison.resumes);
         let speed = self.playback.pace.is_fixed.then_some(self.playback.pace.speed);
-        let actions = if is_scenario { Vec::new() } else { self.runs.learner_actions() };
 
+        let arrival;
         SuspendedLab {
             runs: self.runs,
             displays: self.displays,
@@ -288,6 +330,8 @@ impl Controller {
             selection: self.selection,
             markers: self.markers,
             draft_partition: self.draft_partition,
+            address: _,
+            arrival,
         } = lab;
         if let Some(speed) = speed {
             self.playback.pace.fix_speed(speed);
@@ -295,20 +339,16 @@ impl Controller {
         self.notifier.toast = None;
         self.effects.extend([Effect::ComparisonClosed, Effect::Focus(FocusTarget::Stage)]);
 
-        if comparison.opener.is_some() {
-            if !comparison.is_preparing && time != self.runs.clock() {
-                self.runs.session(0).play_through(time);
-            }
-            if is_playing {
-                self.start(Driver::Clock);
-            }
+        if let Some(arrival) = arrival {
+            self.start(Driver::Arrival(arrival));
+        } else if plays_on {
+            self.start(Driver::Clock);
         }
 
-        let session = self.runs.session(0);
-        let shown = session.run_id().name();
-        let own = actions.iter().find(|(name, _)| *name == shown).or(actions.first());
-        let Some((_, actions)) = own.filter(|(_, actions)| !actions.is_empty()) else { return };
-        match session.add_actions(actions.clone()) {
+        if actions.is_empty() {
+            return;
+        }
+        match self.runs.session(0).add_actions(actions) {
             Ok(changed) => {
                 self.note_edit();
                 self.notifier.notify(carry_over_message(self.session(0).lab(), &changed));
@@ -321,7 +361,8 @@ impl Controller {
     fn run_slice(&mut self) {
         let Some(comparison) = &mut self.comparison else { return };
         if comparison.is_preparing {
-            let is_ready = self.runs.prepare(STEPS_PER_SLICE)
+            let is_ready = self.suspended_lab.as_mut().is_none_or(SuspendedLab::arrive)
+                && self.runs.prepare(STEPS_PER_SLICE)
                 && extend_to_playheads(&mut self.runs, &comparison.request);
             comparison.is_preparing = !is_ready;
             if !comparison.is_preparing {
@@ -390,7 +431,7 @@ impl Controller {
     fn start_table_measurement(&mut self) {
         let ComparisonKind::Labs(pair) = self.runs.kind else { return };
         let labs: Vec<_> = self.runs.sides().iter().map(|side| side.session().lab()).collect();
-        match (Sweep::new(pair, &labs), &mut self.comparison) {
+        match (Sweep::new(pair.name.id, &labs), &mut self.comparison) {
             (Ok(sweep), Some(comparison)) => comparison.sweep = Some(sweep),
             (Ok(_), None) => return,
             (Err(why), _) => return self.show_input_error(&why),
@@ -415,7 +456,10 @@ fn ask(session: &Session, question: &Question) -> Result<ComparisonRequest, Stri
     let lab = catalogue::find(id);
     let lab =
         lab.ok_or_else(|| tr!("“{pair}” needs a lab that is not available", pair = question.id))?;
-    ComparisonRequest::of_question(session, question, lab)
+    Ok(ComparisonRequest::of_alternative(
+        session,
+        Alternative::of_question(session, question, lab)?,
+    ))
 }
 
 fn compare_with(
@@ -424,10 +468,14 @@ fn compare_with(
     witness: Option<&'static Witness>,
 ) -> Result<ComparisonRequest, String> {
     let Some(witness) = witness else {
-        if setup.lab().designer.is_some() && setup.program() != session.setup().program() {
-            return Ok(ComparisonRequest::of_designs(&session.timed_story(), &setup));
-        }
-        return ComparisonRequest::of_change(session, &setup);
+        let is_design =
+            setup.lab().designer.is_some() && setup.program() != session.setup().program();
+        let alternative = if is_design {
+            Alternative::of_design(session, &setup)
+        } else {
+            Alternative::of_changes(session, &[setup])?
+        };
+        return Ok(ComparisonRequest::of_alternative(session, alternative));
     };
 
     // The two variants are known to behave differently with the witness's own setup.
@@ -446,17 +494,23 @@ fn initial_playback(session: &Session) -> Playback {
     Playback::new(Pace::new(tempo), (0, Time::ZERO))
 }
 
-fn update_results(comparison: &mut ComparisonState, runs: &mut Runs) {
+fn update_results(controller: &mut Controller) {
+    controller.move_own_run_to_playhead();
+    controller.request_luck();
+
+    let Controller { comparison: Some(comparison), runs, .. } = controller else { return };
     comparison.score = runs.score();
     comparison.metrics = runs.labelled_figures();
     comparison.verdicts = runs.verdicts();
+    comparison.have_different_faults = runs.have_different_faults();
     comparison.divergence = runs.first_divergence();
     comparison.differences = first_differences(runs.sides());
 }
 
 /// Puts the comparison, and any lab beneath it, into the current language.
 fn retranslate(controller: &mut Controller, opened: Option<&ComparisonRequest>) {
-    let Some(comparison) = &controller.comparison else { return };
+    let Some(comparison) = &mut controller.comparison else { return };
+    comparison.luck = None;
     let Some(lab) = &mut controller.suspended_lab else {
         return controller.runs.retranslate(opened.map_or(&[], |request| &request.parts));
     };
