@@ -373,7 +373,9 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
 
     fn snapshot_weight(&self) -> usize {
         let programs = self.spec.interpreter().map_or(0, |it| it.snapshot_weight(&self.world));
-        self.world.in_flight() + programs
+        // Peers keep a record of each other, of about a message's size.
+        let records = self.world.roster().ids().len().pow(2);
+        self.world.in_flight() + programs + records
     }
 
     fn last_rules(&self) -> Option<(NodeId, u64)> {

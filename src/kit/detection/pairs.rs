@@ -389,8 +389,9 @@ impl Pairs {
         if !self.has_suspected_or_unreachable_node {
             return None;
         }
-        let up = |pair: &&MonitoringPair| world.condition(pair.watcher) == Some(Condition::Up);
-        let pair = self.pairs.iter().filter(up).find(|pair| pair.is_wrong(world))?;
+        // Few opinions are wrong, so that test comes first.
+        let mut wrong = self.pairs.iter().filter(|pair| pair.is_wrong(world));
+        let pair = wrong.find(|pair| world.condition(pair.watcher) == Some(Condition::Up))?;
         Some((pair.watcher, pair.watched, pair.suspected))
     }
 
