@@ -246,7 +246,7 @@ impl Controller {
                 let link = Link { at: Some(Playhead::of(session)), ..Link::of_run(session, None) };
                 self.effects.push(Effect::Navigate(link.hash()));
             }
-            ComparisonMsg::Close => self.close_comparison(),
+            ComparisonMsg::Close => self.return_to_lab(),
             ComparisonMsg::RunTimeSlice => self.run_slice(),
             ComparisonMsg::MeasureLabPair => self.start_table_measurement(),
         }
@@ -310,6 +310,21 @@ impl Controller {
         }
         self.comparison = Some(comparison);
         self.run_slice();
+    }
+
+    /// Closes the comparison at the learner's request.
+    fn return_to_lab(&mut self) {
+        let has_departed =
+            self.comparison.as_ref().is_some_and(|it| !it.score.departure.is_empty());
+        let has_own_names = has_departed && self.runs.can_undo();
+        self.notifier.clear_announcement();
+        self.close_comparison();
+
+        if has_own_names {
+            self.notifier.notify(
+                tr!("Your own run has the same actions, on the nodes with the same roles.").into(),
+            );
+        }
     }
 
     /// Returns to the lab, if there is one. A run that was replayed has the comparison's actions and playhead, and

@@ -5,7 +5,8 @@ use faultline_play::analysis::compare::{Alternative, ComparisonKind, ComparisonR
 use faultline_play::share::link::{Link, Playhead};
 use faultline_play::story::{StoryAddress, StoryProgress};
 use faultline_play::{RunId, ScheduledAction, Session};
-use faultline_sim::{Input, StepIndex, Time};
+use faultline_sim::language::join_sentences;
+use faultline_sim::{Input, StepIndex, Time, tr};
 
 use super::{STEPS_PER_SLICE, SuspendedLab};
 use crate::{Controller, Effect};
@@ -150,7 +151,15 @@ impl Controller {
         let score = self.comparison.as_mut().map(|it| std::mem::take(&mut it.score));
         self.close_comparison();
         edit(self);
-        let toast = self.notifier.toast.take();
+        let mut toast = self.notifier.toast.take();
+
+        // The message has the names of the learner's nodes, which may have other roles on the screen.
+        if let Some(toast) =
+            toast.as_mut().filter(|_| score.as_ref().is_some_and(|it| !it.departure.is_empty()))
+        {
+            toast.text =
+                join_sentences(&[&*toast.text, tr!("These are the names in your own run.")]);
+        }
 
         // An undo may have brought back a run with another setup.
         let session = self.session(0);

@@ -11,7 +11,7 @@ use faultline_sim::{Time, tr, trn};
 
 use crate::highlight;
 use crate::number::decimal;
-use crate::state::{Layout, Msg, PlaybackMsg, SelectionMsg, with_run_name};
+use crate::state::{ComparisonMsg, Layout, Msg, PlaybackMsg, SelectionMsg, with_run_name};
 use crate::widgets::Icon;
 
 use super::Player;
@@ -93,8 +93,10 @@ impl Player {
             let is_score = score.rows.iter().any(ScoreRow::is_measured) && !score.has_invalid_run;
             let luck =
                 comparison_state.dots().filter(|it| it.time <= runs.clock()).map(|it| &it.sentence);
-            let redirected =
-                (runs.is_replay() || runs.question().is_some()).then_some(&score.redirected);
+            // A phone has room for a postponed action, but not for the names of each side's nodes.
+            let has_room = !self.has_switch() || comparison_state.have_different_faults;
+            let is_asked = runs.is_replay() || runs.question().is_some();
+            let redirected = (is_asked && has_room).then_some(&score.redirected);
             let remarks = [luck, Some(&score.departure), redirected].into_iter().flatten();
             let remarks: Vec<&String> = remarks.filter(|it| !it.is_empty()).collect();
             html! { <>
@@ -110,6 +112,12 @@ impl Player {
             <section class="compare-head" id="region-head" tabindex="-1" aria-label={tr!("Where the runs diverge")}>
                 { head }
                 if let Some(about) = about { <p class="compare-about">{ translate(about) }</p> }
+                if runs.alternative().is_some_and(|it| it.draw > 0) {
+                    <button type="button" class="button small own-seed"
+                        onclick={self.dispatch(0).reform(|_| Msg::Comparison(ComparisonMsg::ShowDraw(0)))}>
+                        { tr!("Back to my seed") }
+                    </button>
+                }
                 if self.panels.is_side_panel_open { { self.render_tools(comparison_state) } }
                 <div class="unseen">{ self.render_live_region() }</div>
             </section>

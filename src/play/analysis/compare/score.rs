@@ -290,12 +290,24 @@ impl Runs {
         };
         let mut sentences: Vec<String> = stated.into_iter().map(statement).collect();
 
-        let failing: Vec<&Side> =
-            self.sides.iter().filter(|it| it.session.service().failed).collect();
-        if let [side] = failing[..] {
-            sentences.push(tr!("Only “{run}” is still failing.", run = side.name));
-        }
+        sentences.extend(self.describe_outlook(rows));
         Some(join_sentences(&sentences))
+    }
+
+    /// Names the only run that still fails, or else another in which more requests wait, and which may yet do worse.
+    fn describe_outlook(&self, rows: &[ScoreRow]) -> Option<String> {
+        let sides = 0..self.sides.len();
+        let mut failing = sides.clone().filter(|it| self.sides[*it].session.service().failed);
+        let only = failing.next().filter(|_| failing.next().is_none())?;
+
+        let has_more_waiting =
+            |side: &usize| rows.iter().any(|it| it.waiting[*side] > it.waiting[only]);
+        Some(match sides.into_iter().find(has_more_waiting) {
+            Some(side) => {
+                tr!("More requests still wait in “{run}”, so play on.", run = self.sides[side].name)
+            }
+            None => tr!("Only “{run}” is still failing.", run = self.sides[only].name),
+        })
     }
 }
 

@@ -123,3 +123,18 @@ fn a_link_keeps_the_selected_dot() {
     linked.send(ComparisonMsg::ShowDraw(0));
     assert_eq!((linked.session().setup().seed, linked.crashed_nodes(0)), (1, vec!["n4".into()]));
 }
+
+#[test]
+fn messages_beside_another_seed_say_whose_names_they_use() {
+    let mut player = explore("raft");
+    ask(&mut player, "three-servers");
+    player.send(ComparisonMsg::ShowDraw(9));
+
+    player.act("crash leader");
+    player.send(faultline_controller::Edit::Undo);
+    player.expect_toast("These are the names in your own run.");
+
+    player.act("crash leader");
+    player.send(ComparisonMsg::Close);
+    player.expect_toast("on the nodes with the same roles");
+}

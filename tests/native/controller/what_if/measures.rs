@@ -176,6 +176,11 @@ fn a_queue_counts_as_waiting_although_only_the_other_side_fails() {
     let row = &score(&player).rows[0];
     assert!(row.values[0] > row.values[1] && row.waiting[1] > row.waiting[0], "{row:?}");
     assert!(!row.is_highest(0), "{row:?}");
+    assert!(
+        score(&player)
+            .sentence
+            .ends_with("More requests still wait in “Without a limit”, so play on.")
+    );
 }
 
 #[test]

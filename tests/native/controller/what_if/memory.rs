@@ -123,3 +123,11 @@ fn an_address_without_the_own_run_returns_to_its_first_side() {
     player.send(ComparisonMsg::Close);
     assert_eq!((player.actions(), player.clock()), (vec!["pause s1".into()], Time(4_000_000)));
 }
+
+#[test]
+fn the_snapshots_of_fifty_members_stay_within_the_weight_limit() {
+    // The limit of 300,000 has room for 120 snapshots with 2,500 records each.
+    let route = "/lab/swim?seed=1&members=50&f=1s_crash_n4~e@15000&own=1&at=11630@15000";
+    let snapshots = Player::open(route, STILL).session().metrics_known().count();
+    assert!(snapshots <= 120, "{snapshots}");
+}
