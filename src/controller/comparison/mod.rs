@@ -78,6 +78,8 @@ pub struct ComparisonState {
     pub differences: Vec<Option<(Time, String)>>,
     /// The same actions with other seeds, once they have been started.
     luck: Option<Luck>,
+    /// Whether the learner has acted since the lab was last shown.
+    has_acted: bool,
     /// Whether playback continues once the runs are ready.
     resumes: bool,
     update_results: fn(&mut Controller),
@@ -100,6 +102,7 @@ impl ComparisonState {
             divergence: None,
             differences: Vec::new(),
             luck: None,
+            has_acted: false,
             resumes: false,
             update_results,
             act: Controller::act_in_own_run,
@@ -314,16 +317,19 @@ impl Controller {
 
     /// Closes the comparison at the learner's request.
     fn return_to_lab(&mut self) {
-        let has_departed =
-            self.comparison.as_ref().is_some_and(|it| !it.score.departure.is_empty());
-        let has_own_names = has_departed && self.runs.can_undo();
+        let acted = self.comparison.as_ref().filter(|it| it.has_acted);
+        let message = acted.map(|it| {
+            if it.score.departure.is_empty() {
+                tr!("The run now has what you did in the comparison.")
+            } else {
+                tr!("Your own run has the same actions, on the nodes with the same roles.")
+            }
+        });
+
         self.notifier.clear_announcement();
         self.close_comparison();
-
-        if has_own_names {
-            self.notifier.notify(
-                tr!("Your own run has the same actions, on the nodes with the same roles.").into(),
-            );
+        if let Some(message) = message {
+            self.notifier.notify(message.into());
         }
     }
 

@@ -115,6 +115,10 @@ impl Controller {
             }
         };
 
+        if let Some(comparison) = &mut self.comparison {
+            comparison.has_acted = true;
+        }
+
         let time = lab.runs.clock();
         if time != self.runs.clock() || !self.runs.can_act_at_once(side, inputs) {
             self.reopen_after(&|controller| {
@@ -149,6 +153,7 @@ impl Controller {
     pub(super) fn reopen_with(&mut self, alternative: Alternative, edit: OwnEdit<'_>) {
         let question = self.runs.question().cloned();
         let score = self.comparison.as_mut().map(|it| std::mem::take(&mut it.score));
+        let has_acted = self.comparison.as_ref().is_some_and(|it| it.has_acted);
         self.close_comparison();
         edit(self);
         let mut toast = self.notifier.toast.take();
@@ -173,10 +178,17 @@ impl Controller {
             self.compare(|it| super::ask(it, &question));
         }
 
-        // The numbers keep their place meanwhile, and so does the focus.
+        // The page stays a comparison, so its panels, its numbers and the focus keep their places.
         if let Some((comparison, score)) = self.comparison.as_mut().zip(score) {
             comparison.score = score;
-            self.effects.retain(|it| !matches!(it, Effect::Focus(_)));
+            comparison.has_acted = has_acted;
+            self.effects.retain(|it| {
+                !matches!(
+                    it,
+                    Effect::Focus(_) | Effect::ComparisonClosed | Effect::ComparisonOpened
+                )
+            });
+            self.effects.push(Effect::SessionReplaced);
         }
         self.notifier.toast = toast;
     }

@@ -118,6 +118,11 @@ impl Player {
         let until = browser::now_ms() + if is_playing { LUCK_IN_PLAYBACK_MS } else { LUCK_MS };
         self.luck_timer = None;
 
+        // Yew handles messages before it finishes a render, so these slices would keep the runs from being painted.
+        if self.is_rendering {
+            return self.perform(faultline_controller::Effect::RequestLuckSlice, 0.0);
+        }
+
         loop {
             self.send(0, (COMPARE.get().message)(ComparisonMsg::MeasureLuck));
             if !self.controller.is_measuring_luck() {

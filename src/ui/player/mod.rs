@@ -91,6 +91,8 @@ pub struct Player {
     animation_frame: Option<AnimationFrame>,
     slice_timer: Option<Timeout>,
     luck_timer: Option<Timeout>,
+    /// Whether a render has been requested, and is not on the screen yet.
+    is_rendering: bool,
     /// How much the current message has changed so far.
     redraw: Redraw,
     window_state: WindowState,
@@ -148,6 +150,7 @@ impl Component for Player {
         if !(is_slice && self.controller.is_preparing()) {
             self.update_view_data(redraw);
         }
+        self.is_rendering |= redraw != Redraw::Nothing;
         redraw != Redraw::Nothing
     }
 
@@ -179,6 +182,7 @@ impl Component for Player {
         if !self.is_host_connected && !self.controller.is_preparing() {
             self.connect_host();
         }
+        self.is_rendering = false;
         self.after_rendering();
     }
 

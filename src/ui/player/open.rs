@@ -231,6 +231,7 @@ impl Player {
             animation_frame: None,
             slice_timer: None,
             luck_timer: None,
+            is_rendering: true,
             redraw: Redraw::Nothing,
             window_state: WindowState::new(settings, &dispatch[0]),
             saved_screen_layout: None,

@@ -76,10 +76,15 @@ impl FormValues {
         }
 
         let mut measures = Measure::offered(&script)?;
+        // A question's measure may need a setting that this run lacks.
+        let is_measurable = |name: &&str| {
+            let measures = Measure::read(name, lab).into_iter().collect();
+            Batch::new(script.clone(), Vec::new(), measures, 1, Limits::default()).is_ok()
+        };
         let asked = Question::all(lab).into_iter().flat_map(|it| it.measures);
         let studied =
             study.iter().flat_map(|study| study.against.into_iter().chain([study.measure]));
-        for name in asked.map(|(it, _)| it.reading.name).chain(studied) {
+        for name in asked.map(|(it, _)| it.reading.name).filter(is_measurable).chain(studied) {
             let measure = Measure::read(name, lab)?;
             if !measures.contains(&measure) {
                 measures.push(measure);
