@@ -142,7 +142,7 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
     page.wait_for_text("has what you did in the comparison");
     assert_eq!(page.timeline_actions(), ["crash n5", "crash n2"]);
     page.click("Undo");
-    assert_eq!(crate::run_count_and_current_name(&page).1, "First run");
+    assert_eq!(page.timeline_actions(), ["crash n5"]);
 }
 
 #[test]

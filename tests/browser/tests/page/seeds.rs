@@ -142,7 +142,7 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
         (0..3).map(|index| summary_row(&page, index)[1..].iter().map(figure).collect()).collect()
     };
 
-    let slow = measure("Mean detection");
+    let slow = measure("Mean time to notice");
     let wrong = measure("False alarms");
     for detector in 0..2 {
         let of = |figures: &[Vec<f64>]| figures.iter().map(|row| row[detector]).collect::<Vec<_>>();
@@ -153,7 +153,7 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
     // Plot one measure against the other: a line for each detector, with a cross for each setting.
     let options = "[...document.querySelector('figure.spread').parentElement.querySelector('select').options]";
     let index =
-        page.eval(&format!("{options}.findIndex(it => it.textContent === 'Mean detection')"));
+        page.eval(&format!("{options}.findIndex(it => it.textContent === 'Mean time to notice')"));
     page.set_value("Against", &index.to_string());
     page.wait_for_text("False alarms: medians over mean detection");
     let crosses = "[...document.querySelectorAll('.spread-line')].map(it => it.getAttribute('d').split('v').length - 1)";
