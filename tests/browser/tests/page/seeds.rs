@@ -155,7 +155,7 @@ fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
     let index =
         page.eval(&format!("{options}.findIndex(it => it.textContent === 'Mean time to notice')"));
     page.set_value("Against", &index.to_string());
-    page.wait_for_text("False alarms: medians over mean detection");
+    page.wait_for_text("False alarms: medians over mean time to notice");
     let crosses = "[...document.querySelectorAll('.spread-line')].map(it => it.getAttribute('d').split('v').length - 1)";
     assert_eq!(page.eval(crosses), serde_json::json!([3, 3]));
 }
