@@ -16,8 +16,8 @@ pub struct Promise {
     /// The name of the invariant or goal that the attack must break, or `not GOAL` if the attack must keep that goal
     /// true.
     pub target_property: &'static str,
-    /// A clause that describes the failure, such as `a record is lost`. Only labs whose headline does not describe the
-    /// failure need this clause. Other labs may leave it empty.
+    /// A clause that describes the failure, such as `a record is lost`. If it is empty, the explanation gives the facts
+    /// of the violated invariant, or quotes the goal.
     pub failure_description: &'static str,
     /// How long a goal must stay unmet to count as a failure.
     pub min_duration: Span,

@@ -125,6 +125,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "serving",
     promises: &[Promise::new("Make the breaker reject calls to a healthy service", "not open")
+        .with_failure_description("the breaker is open, and rejects calls")
         .outlasting_faults_by(Span::from_ms(500))
         .with_actions(&["slow", "failing", "capacity"])],
     commands: &[

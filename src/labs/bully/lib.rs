@@ -141,6 +141,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "agreed",
     promises: &[Promise::new("Elect two leaders at once", "one-leader")
+        .with_failure_description("two nodes both consider themselves the leader")
         .with_min_duration(Span::from_secs(1))
         .with_actions(&["crash", "pause", "cut", "partition", "link"])],
     commands: message::Command::DEFINITIONS,

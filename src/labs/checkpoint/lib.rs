@@ -105,6 +105,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "works",
     promises: &[Promise::new("Make the worker repeat half a minute of work", "ahead")
+        .with_failure_description("the worker is repeating work that it had already done")
         .with_min_duration(Span::from_secs(30))
         .with_effect_delay(Span::from_secs(80))
         .with_actions(&["die"])],

@@ -138,7 +138,8 @@ pub static LAB: Lab = Lab {
     invariants: spec::INVARIANTS,
     readings: spec::READINGS,
     recovers_to: "all-judged-right",
-    promises: &[Promise::new("Make the detector raise a false alarm", "no-false-alarm")],
+    promises: &[Promise::new("Make the detector raise a false alarm", "no-false-alarm")
+        .with_failure_description("the detector suspects a node that works")],
     commands: Command::DEFINITIONS,
     targets: &[Recipients::with_letter('n', &["beat"])],
     scenarios: content::SCENARIOS,

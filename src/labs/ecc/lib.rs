@@ -103,9 +103,9 @@ pub static LAB: Lab = Lab {
     invariants: spec::INVARIANTS,
     readings: spec::READINGS,
     recovers_to: "all-right",
-    promises: &[
-        Promise::new("Make a client accept a wrong value", "nobody-misled").with_actions(&["flip"])
-    ],
+    promises: &[Promise::new("Make a client accept a wrong value", "nobody-misled")
+        .with_failure_description("a client accepts a wrong value")
+        .with_actions(&["flip"])],
     commands: message::Command::DEFINITIONS,
     faults: message::Fault::DEFINITIONS,
     targets: &[

@@ -107,7 +107,9 @@ pub static LAB: Lab = Lab {
     invariants: spec::INVARIANTS,
     readings: spec::READINGS,
     recovers_to: "together",
-    promises: &[Promise::new("Mislead a loyal general", "not split").with_actions(&["tell"])],
+    promises: &[Promise::new("Mislead a loyal general", "not split")
+        .with_failure_description("loyal generals decide differently")
+        .with_actions(&["tell"])],
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     scenarios: content::SCENARIOS,

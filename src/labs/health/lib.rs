@@ -124,9 +124,11 @@ pub static LAB: Lab = Lab {
     recovers_to: "all-well",
     promises: &[
         Promise::new("Take healthy servers out of rotation", "all-in-rotation")
+            .with_failure_description("a server is out of rotation")
             .with_min_duration(Span::from_secs(1))
             .with_actions(&["refuse"]),
-        Promise::new("Serve wrong pages", "nobody-deceived"),
+        Promise::new("Serve wrong pages", "nobody-deceived")
+            .with_failure_description("a user gets a wrong page"),
     ],
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,

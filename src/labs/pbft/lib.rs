@@ -119,6 +119,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "served",
     promises: &[Promise::new("Make two honest replicas write different histories", "not split")
+        .with_failure_description("two honest replicas have different histories")
         .with_effect_delay(Span::from_secs(10))
         .relying_on(Assumption::LiarsWithinLimit)],
     commands: Command::DEFINITIONS,

@@ -110,6 +110,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "all-judged-right",
     promises: &[Promise::new("Make the monitor suspect a node that is up", "all-judged-right")
+        .with_failure_description("the monitor is wrong about a node")
         .with_actions(&["link", "drop", "delay"])],
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,

@@ -240,8 +240,10 @@ pub static LAB: Lab = Lab {
             .with_effect_delay(Span::from_secs(2))
             .relying_on(Assumption::DisksSurvive),
         Promise::new("Make two servers believe that they lead", "not two-believe")
+            .with_failure_description("two servers believe that they lead")
             .with_min_duration(Span::from_secs(1)),
         Promise::new("Leave the cluster without a leader", "not no-leader")
+            .with_failure_description("the cluster has no leader")
             .with_min_duration(Span::from_secs(2)),
     ],
     commands: &[

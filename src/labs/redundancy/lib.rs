@@ -102,6 +102,7 @@ pub static LAB: Lab = Lab {
             .with_actions(&["crash", "half-speed"])
             .with_failure_description("no server is working any more"),
         Promise::new("Make two servers act as the primary", "not two-primaries")
+            .with_failure_description("two servers act as the primary")
             .with_min_duration(Span::from_secs(1)),
     ],
     commands: Command::DEFINITIONS,

@@ -103,8 +103,11 @@ pub static LAB: Lab = Lab {
     recovers_to: "served",
     promises: &[
         Promise::new("Make a client read a stale value", "fresh")
+            .with_failure_description("a client reads a stale value")
             .with_effect_delay(Span::from_secs(10)),
-        Promise::new("Lose a confirmed write", "nothing-lost").relying_on(Assumption::DisksSurvive),
+        Promise::new("Lose a confirmed write", "nothing-lost")
+            .with_failure_description("a confirmed write is lost")
+            .relying_on(Assumption::DisksSurvive),
     ],
     commands: Command::DEFINITIONS,
     targets: &[Recipients::with_letter('c', &["write", "read"])],

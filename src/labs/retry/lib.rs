@@ -137,6 +137,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "serving",
     promises: &[Promise::new("Start a retry storm that outlasts its cause", "serving")
+        .with_failure_description("requests still fail, although every fault has ended")
         .outlasting_faults_by(Span::from_secs(3))
         .relying_on(Assumption::WithoutSettings("budget=none propagate=off"))],
     commands: &[

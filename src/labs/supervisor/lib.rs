@@ -114,12 +114,9 @@ pub static LAB: Lab = Lab {
     invariants: spec::INVARIANTS,
     readings: spec::READINGS,
     recovers_to: "settled",
-    promises: &[Promise::new("Make the supervisor give up", "not given-up").with_actions(&[
-        "exit",
-        "hang",
-        "leak",
-        "bad-config",
-    ])],
+    promises: &[Promise::new("Make the supervisor give up", "not given-up")
+        .with_failure_description("the supervisor gives up")
+        .with_actions(&["exit", "hang", "leak", "bad-config"])],
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,
     targets: &[

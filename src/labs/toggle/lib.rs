@@ -118,6 +118,7 @@ pub static LAB: Lab = Lab {
     // would be too strict as a test of recovery.
     recovers_to: "working",
     promises: &[Promise::new("Keep a feature off after its service has recovered", "all-on")
+        .with_failure_description("a feature stays off")
         .outlasting_faults_by(Span::from_secs(1))
         .with_actions(&["slow", "failing", "capacity"])],
     commands: &[

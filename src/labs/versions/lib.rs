@@ -113,6 +113,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "served",
     promises: &[Promise::new("Give users a wrong answer", "not wrong-answer")
+        .with_failure_description("users get a wrong answer")
         .with_effect_delay(Span::from_secs(60))
         .with_actions(&["program", "crash", "pause"])],
     commands: Command::DEFINITIONS,

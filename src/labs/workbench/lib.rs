@@ -64,10 +64,13 @@ pub static LAB: Lab = Lab {
         Promise::new("Make a transaction both commit and abort", "atomic"),
         Promise::new("Make the store return a stale value", "linearizable"),
         Promise::new("Make a broadcast miss a node", "delivered")
+            .with_failure_description("a node misses a broadcast")
             .with_min_duration(Span::from_secs(1)),
         Promise::new("Recover a worker that is alive", "covered")
+            .with_failure_description("a worker that is alive is recovered")
             .with_min_duration(Span::from_secs(1)),
         Promise::new("Make the breaker reject calls to a healthy service", "not open")
+            .with_failure_description("the breaker is open, and rejects calls")
             .outlasting_faults_by(Span::from_ms(500)),
         Promise::new("Violate an invariant of your program", "own-invariant"),
     ],

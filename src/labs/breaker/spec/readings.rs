@@ -44,11 +44,11 @@ readings! {
     /// The total time for which the breaker has been open.
     metric time "time open" => spec.total_open_time + spec.open_since.map_or(Span::ZERO, |it| world.now().since(it)),
     /// The median latency of the served requests, or zero if there are none.
-    metric time "latency p50" => spec.flow.latencies.percentile(50).unwrap_or_default(),
+    metric time "latency p50" [Latest] => spec.flow.latencies.percentile(50).unwrap_or_default(),
     /// The 95th percentile latency of the served requests, or zero if there are none.
-    metric time "latency p95" => spec.flow.latencies.percentile(95).unwrap_or_default(),
+    metric time "latency p95" [Latest] => spec.flow.latencies.percentile(95).unwrap_or_default(),
     /// The 99th percentile latency of the served requests, or zero if there are none.
-    metric time "latency p99" => spec.flow.latencies.percentile(99).unwrap_or_default(),
+    metric time "latency p99" [Latest] => spec.flow.latencies.percentile(99).unwrap_or_default(),
 
     /// The calls in the breaker's window.
     fact count "counted-calls" => rates(world)?.calls,

@@ -41,11 +41,11 @@ readings! {
     /// The calls of all callers, including retries.
     metric count "calls" => spec.flow.called,
     /// The median latency of the served requests, or zero if there are none.
-    metric time "latency p50" => spec.flow.latencies.percentile(50).unwrap_or_default(),
+    metric time "latency p50" [Latest] => spec.flow.latencies.percentile(50).unwrap_or_default(),
     /// The 95th percentile latency of the served requests, or zero if there are none.
-    metric time "latency p95" => spec.flow.latencies.percentile(95).unwrap_or_default(),
+    metric time "latency p95" [Latest] => spec.flow.latencies.percentile(95).unwrap_or_default(),
     /// The 99th percentile latency of the served requests, or zero if there are none.
-    metric time "latency p99" => spec.flow.latencies.percentile(99).unwrap_or_default(),
+    metric time "latency p99" [Latest] => spec.flow.latencies.percentile(99).unwrap_or_default(),
 
     /// A retry has recently succeeded.
     fact flag "retry-succeeded" => headlines::has_recent_retry_success(world),

@@ -47,11 +47,11 @@ readings! {
     /// The requests that a service finished after their deadline.
     metric count "wasted work" in "requests" => spec.flow.wasted,
     /// The median latency of the served requests, or zero if there are none.
-    metric time "latency p50" => spec.flow.latencies.percentile(50).unwrap_or_default(),
+    metric time "latency p50" [Latest] => spec.flow.latencies.percentile(50).unwrap_or_default(),
     /// The 95th percentile latency of the served requests, or zero if there are none.
-    metric time "latency p95" => spec.flow.latencies.percentile(95).unwrap_or_default(),
+    metric time "latency p95" [Latest] => spec.flow.latencies.percentile(95).unwrap_or_default(),
     /// The 99th percentile latency of the served requests, or zero if there are none.
-    metric time "latency p99" => spec.flow.latencies.percentile(99).unwrap_or_default(),
+    metric time "latency p99" [Latest] => spec.flow.latencies.percentile(99).unwrap_or_default(),
 
     /// No fault obstructs the path of the requests, apart from slow work and lost threads.
     fact flag "unobstructed" => headlines::obstacle(world).is_none(),

@@ -22,9 +22,9 @@ readings! {
     /// The requests of the first goal that were not served within its time limit.
     metric count "late or failed" in "requests" => spec.trackers[0].total_tally().lost(),
     /// The median latency of the first goal's served requests.
-    metric time "latency p50" => spec.latencies.percentile(50).unwrap_or_default(),
+    metric time "latency p50" [Latest] => spec.latencies.percentile(50).unwrap_or_default(),
     /// The 99th percentile of the latency of the first goal's served requests.
-    metric time "latency p99" => spec.latencies.percentile(99).unwrap_or_default(),
+    metric time "latency p99" [Latest] => spec.latencies.percentile(99).unwrap_or_default(),
 
     /// The goals of the design.
     fact count "goals" => spec.design.goals.len(),

@@ -1,15 +1,14 @@
 //! Explains a failing run as its faults and then their effect, in one sentence or in numbered steps.
 
 use faultline_kit::words::{capitalized, format_list, without_full_stop};
-use faultline_kit::{Lab, LabelKey, Run};
-use faultline_sim::faults::SystemError;
+use faultline_kit::{Lab, Run};
 use faultline_sim::language::{self, translate};
-use faultline_sim::{Cause, Input, Latency, Ppm, Span, Step, Time, msg, tr, trn};
+use faultline_sim::{Cause, Input, Latency, Ppm, Reading, Span, Step, Time, msg, tr, trn};
 
+use super::Target;
 use super::objective::SearchObjective;
 use super::shrink::FailingTrace;
 use crate::Rhythm;
-use crate::explain::headline::CheckedHeadline;
 use crate::explain::names::labels;
 use crate::session::Segment;
 
@@ -218,70 +217,24 @@ fn describe_action(input: &Input, step: &Step, lab: &Lab) -> ActionPhrase {
 
 /// Returns the broken state as a clause.
 fn describe_effect(run: &dyn Run, objective: &SearchObjective, lab: &'static Lab) -> String {
-    let outcome = objective
-        .promise(lab)
-        .map(|promise| translate(promise.failure_description))
-        .filter(|outcome| !outcome.is_empty());
-    match (
-        outcome,
-        objective
-            .target(lab)
-            .violation(run)
-            .map(|violation| without_full_stop(&violation.why.to_string()).to_string()),
-    ) {
-        (Some(outcome), Some(facts)) => return tr!("{outcome} ({facts})"),
-        (Some(clause), None) => return clause.into(),
-        (None, Some(clause)) => return clause,
-        (None, None) => {}
-    }
+    let target = objective.target(lab);
+    let outcome = objective.promise(lab).map(|promise| translate(promise.failure_description));
+    let facts = target.violation(run).map(|it| without_full_stop(&it.why.to_string()).to_string());
 
-    // Ignore any incidental invariant violation, since it is not the target.
-    let mut scene = run.scene();
-    scene.error.take_if(|it| matches!(it, SystemError::Violated(_)));
-    scene.violations.clear();
-
-    let text = CheckedHeadline::of(lab, run, &scene).sentence.text;
-    let sentences =
-        text.trim_end_matches(['.', '!', '。']).split(". ").flat_map(|it| it.split('。'));
-    let clauses = sentences.map(|it| uncapitalized(lab, it));
-    clauses.reduce(|first, second| tr!("{first}; {second}")).unwrap_or_default()
-}
-
-/// Lowercases the first letter, unless the first word is a proper name, an abbreviation or a label such as `B`.
-fn uncapitalized(lab: &Lab, sentence: &str) -> String {
-    // A proper name keeps its capital in the form that a node's name has within a sentence.
-    let nodes = lab.keyed_labels().filter(|(key, _)| matches!(key, LabelKey::Node(_)));
-    let mut names = nodes.filter_map(|(_, forms)| translate(forms).split(" | ").last());
-    if names.any(|name| first_word(name) == first_word(sentence)) {
-        return sentence.into();
-    }
-
-    let mut letters = sentence.chars();
-    match (letters.next(), letters.clone().next()) {
-        (Some(first), Some(second)) if second.is_lowercase() || (first, second) == ('A', ' ') => {
-            first.to_lowercase().chain(letters).collect()
-        }
-        _ => sentence.into(),
+    match (outcome.filter(|it| !it.is_empty()), facts) {
+        (Some(outcome), Some(facts)) => tr!("{outcome} ({facts})"),
+        (Some(outcome), None) => outcome.into(),
+        (None, Some(facts)) => facts,
+        (None, None) => match target {
+            Target::Goal(goal) => tr!("this is false: “{property}”", property = property(goal)),
+            Target::Not(goal) => tr!("this is true: “{property}”", property = property(goal)),
+            Target::Users | Target::Invariants | Target::Invariant(_) => {
+                tr!("users are not served").into()
+            }
+        },
     }
 }
 
-fn first_word(text: &str) -> &str {
-    text.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or(text)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_proper_names_keep_their_capital_in_a_clause() {
-        const LAB: Lab = Lab {
-            labels: &[("node=c1", "Anna's phone"), ("node=n", "Replica {0} | replica {0}")],
-            ..Lab::EMPTY
-        };
-        assert_eq!(
-            ["Anna waits", "Replica 1 waits", "An order waits"].map(|it| uncapitalized(&LAB, it)),
-            ["Anna waits", "replica 1 waits", "an order waits"]
-        );
-    }
+fn property(goal: &Reading) -> &'static str {
+    without_full_stop(translate(goal.means))
 }
