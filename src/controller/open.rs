@@ -188,7 +188,9 @@ fn initial_pace(request: &LabRequest, session: &Session) -> Pace {
     let latency = typical_delay(session.run().outline().default_link.latency);
     let rhythm = request.scenario.and_then(|_| session.rhythm());
     let tempo = session.tempo().unwrap_or(Span(latency.us() * 4));
-    let tempo = rhythm.as_ref().map_or(tempo, |rhythm| tempo.min(rhythm.mean()));
+    let tempo = rhythm
+        .as_ref()
+        .map_or(tempo.max(session.slowest_tempo()), |rhythm| tempo.min(rhythm.mean()));
 
     let mut pace = Pace::new(request.display_options.speed.unwrap_or(tempo));
     pace.scenario_rhythm = rhythm;

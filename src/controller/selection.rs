@@ -30,7 +30,7 @@ impl Selection {
     /// Returns what a click selects, unless it applies an input.
     pub fn of_click(action: &ClickAction) -> Selection {
         match *action {
-            ClickAction::Do(_) => Selection::Nothing,
+            ClickAction::Do(_) | ClickAction::Replay(..) => Selection::Nothing,
             ClickAction::Node(node) => Selection::Node(node),
             ClickAction::Link(a, b) => Selection::Link(a, b),
             ClickAction::Message(id) => Selection::Message(id),

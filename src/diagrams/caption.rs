@@ -120,7 +120,7 @@ pub(crate) fn follower_term(node: &SceneNode) -> Option<&Value> {
 
 /// Returns the texts for a caption of one line. The node's shape shows its role, so the line is for the lab's caption.
 fn only_line_alternatives(node: &SceneNode, caption: &NodeCaption) -> (Vec<String>, Paint) {
-    let paint = if caption.is_trouble { Paint::BadInk } else { Paint::Ink };
+    let paint = caption_paint(caption, Paint::Ink);
     if node.view.look != Look::Client {
         return (vec![caption.text.clone(), caption.short.clone()], paint);
     }
@@ -275,7 +275,7 @@ fn detail_alternatives(scene: &Scene, node: &SceneNode, card: &NodeCard) -> (Vec
         return soft(card.role.clone());
     }
     if let Some(caption) = &node.caption {
-        let paint = if caption.is_trouble { Paint::BadInk } else { Paint::Soft };
+        let paint = caption_paint(caption, Paint::Soft);
         return (vec![caption.text.clone(), caption.short.clone()], paint);
     }
 
@@ -315,4 +315,13 @@ fn badge_text(node: &SceneNode) -> Option<String> {
         "answered" => tr!("answered {count}", count = value),
         name => describe_field(name, value),
     })
+}
+
+/// Returns the colour of a caption, which is `usual` unless the node has trouble or waits.
+fn caption_paint(caption: &faultline_sim::NodeCaption, usual: Paint) -> Paint {
+    match (caption.is_trouble, caption.is_waiting) {
+        (true, _) => Paint::BadInk,
+        (false, true) => Paint::DoubtInk,
+        (false, false) => usual,
+    }
 }

@@ -420,10 +420,9 @@ fn event_points(scene: &Scene, steps: &[Rc<Step>]) -> Vec<Point> {
 
 /// Returns the intervals in which users were not served.
 fn failure_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
-    let last = scene.failures.len().saturating_sub(1);
+    let failures = &scene.observations.failures;
     let stretch = |(index, &(start, end)): (usize, &(Time, Time))| {
-        let lasts = scene.service.failed && index == last;
-        let end = if lasts { scene.time } else { end };
+        let lasts = failures.ongoing().is_some() && index + 1 == failures.spans().len();
         let text = if scene.service.has_requests() {
             // Translators: {users} is a plural noun, such as "requests".
             tr!("{users} fail", users = translate(scene.service.users))
@@ -434,7 +433,7 @@ fn failure_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {
         here.then_some(Stretch { from: start.max(from), to: end, text, apart: false, lasts })
     };
 
-    scene.failures.iter().enumerate().filter_map(stretch).collect()
+    failures.spans().iter().enumerate().filter_map(stretch).collect()
 }
 
 fn fault_intervals(from: Time, to: Time, scene: &Scene) -> Vec<Stretch> {

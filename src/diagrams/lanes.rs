@@ -13,14 +13,13 @@ pub const BADGE_WIDTH: f64 = 24.0;
 /// Two bars merge if the gap between them and one of them are both narrower than this.
 const DISTINCT_WIDTH: f64 = 6.0;
 const BAR_WIDTH_MIN: f64 = 3.0;
-/// A merged bar has the words of its longest entry if that fills this share of it.
-const DOMINANT_SHARE: f64 = 0.8;
 const LABEL_SIZE: f64 = 12.0;
-/// The numbers of characters to which a label is cut if it does not fit.
-const SHORTENED_LENGTHS: [usize; 3] = [32, 20, 11];
 const LABEL_PADDING: f64 = 12.0;
+/// Maximum number of the states of one error bar that are described.
+const STATES_MAX: usize = 3;
 
-/// A bar or a mark on a lane, which may stand for several entries that are too close to tell apart.
+/// A bar or a mark on a lane, which may stand for several entries that are too close to tell apart. An error is
+/// one bar for as long as it lasts, although its description may change.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar<'a> {
     /// The entries, in the order of time.
@@ -35,15 +34,17 @@ pub struct Bar<'a> {
     longest: (usize, f64),
     /// The row within the lane of faults.
     pub row: usize,
-    /// The words, if any fit.
-    pub label: Option<Label>,
+    /// The words that fit, from the left.
+    pub labels: Vec<Label>,
 }
 
-/// The words of a bar, inside it or after it.
+/// Words within the period that they describe. Those of an ongoing period may also follow the playhead.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
     /// The words.
     pub text: String,
+    /// Whether they take two lines.
+    pub is_wrapped: bool,
     /// The left end.
     pub left: f64,
     /// The right end.
@@ -53,9 +54,29 @@ pub struct Label {
 impl<'a> Bar<'a> {
     /// Returns the entry that stands for all: the longest one, with the period of the whole bar.
     pub fn summary(&self) -> Entry<'a> {
-        let count = self.entries.iter().map(|it| it.count).sum();
+        let count = period_count(&self.entries);
         let end = self.entries.iter().try_fold(Time::ZERO, |last, it| Some(last.max(it.end?)));
         Entry { subject: self.entries[self.longest.0].subject, end, count, ..self.entries[0] }
+    }
+
+    /// Returns the entries that describe the bar: its [summary](Bar::summary), or the latest states of an error, each
+    /// with its own period.
+    pub fn readings(&self) -> Vec<Entry<'a>> {
+        if !matches!(self.subject(), Subject::Error(_)) {
+            return vec![self.summary()];
+        }
+
+        let mut states: Vec<_> = self.states().rev().take(STATES_MAX).collect();
+        states.reverse();
+        states
+    }
+
+    /// Returns an entry for each run of errors with the same words.
+    fn states(&self) -> impl DoubleEndedIterator<Item = Entry<'a>> {
+        self.entries.chunk_by(is_same_error).map(|state| {
+            let last = state[state.len() - 1];
+            Entry { start: state[0].start, step: state[0].step, count: period_count(state), ..last }
+        })
     }
 
     /// Returns the subject of the first entry.
@@ -65,7 +86,7 @@ impl<'a> Bar<'a> {
 
     /// Returns the right end of the bar with its number and its label.
     pub fn reach(&self) -> f64 {
-        let label = self.label.as_ref().map_or(0.0, |it| it.right);
+        let label = self.labels.last().map_or(0.0, |it| it.right);
         self.right.max(self.last_left + self.badge_width()).max(label)
     }
 
@@ -88,8 +109,25 @@ impl<'a> Bar<'a> {
         }
         let narrower = (self.right - self.left).min(next.right - next.left);
         let gap = next.left - self.right;
-        gap < 0.0 || gap < DISTINCT_WIDTH && narrower < DISTINCT_WIDTH
+        gap < 0.0
+            || gap < DISTINCT_WIDTH && narrower < DISTINCT_WIDTH
+            || self.entries.last().is_some_and(|it| continues(it, &next.entries[0]))
     }
+}
+
+/// Returns whether one error follows another without a gap.
+fn continues(one: &Entry<'_>, next: &Entry<'_>) -> bool {
+    matches!(one.subject, Subject::Error(_)) && one.end == Some(next.start)
+}
+
+/// Returns the number of separate periods among consecutive entries.
+fn period_count(entries: &[Entry<'_>]) -> usize {
+    let joints = entries.array_windows().filter(|[one, next]| continues(one, next)).count();
+    entries.iter().map(|it| it.count).sum::<usize>() - joints
+}
+
+fn is_same_error(one: &Entry<'_>, other: &Entry<'_>) -> bool {
+    matches!((one.subject, other.subject), (Subject::Error(one), Subject::Error(other)) if one.is_like(other))
 }
 
 /// Returns the bars and marks on a scale that is `width` wide, in the order of time.
@@ -123,7 +161,7 @@ pub fn place_in_rows<'a>(
                 last_left: left,
                 longest: (0, x(end) - left),
                 row: 0,
-                label: None,
+                labels: Vec::new(),
             },
             rows,
         );
@@ -142,12 +180,12 @@ pub fn place_in_rows<'a>(
         bar.subject() != Subject::Recovery || !failures.iter().any(is_covered)
     });
 
-    for index in 0..bars.len() {
-        // Words beyond the playhead would seem to describe the present.
-        let summary = bars[index].summary();
-        let is_past = summary.end.is_some() && summary.subject.lane() != Lane::Fault;
-        let limit = if is_past { x(lanes.scene.time) } else { width };
-        bars[index].label = fitting_label(lanes, &bars[index], &bars, limit);
+    // A failure has the first claim to the room that it shares with waiting and damage.
+    let mut order: Vec<usize> =
+        (0..bars.len()).filter(|it| bars[*it].subject().mark().is_none()).collect();
+    order.sort_by_key(|it| matches!(bars[*it].subject(), Subject::Waiting(_) | Subject::Damage(_)));
+    for index in order {
+        bars[index].labels = fitting_labels(lanes, &bars[index], &bars, &x, width);
     }
     bars
 }
@@ -185,29 +223,15 @@ fn add<'a>(bars: &mut Vec<Bar<'a>>, mut bar: Bar<'a>, rows: usize) {
     }
 }
 
-/// Returns the longest label that fits into the bar, between the marks on it, or else after the bar up to `limit`.
-fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], limit: f64) -> Option<Label> {
-    let summary = bar.summary();
-    let lane = summary.subject.lane();
-    if summary.subject.mark().is_some() {
-        return None;
-    }
-
-    let is_neighbour =
-        |it: &&Bar<'_>| it.subject().lane() == lane && it.row == bar.row && !std::ptr::eq(*it, bar);
-    let neighbours = all.iter().filter(is_neighbour);
-    let shapes = neighbours.clone().filter_map(|it| match it.subject() {
-        // Damage lies beneath the failures, and covers nothing.
-        Subject::Damage(_) => None,
-        Subject::Recovery => Some((it.left, it.left + BADGE_WIDTH - LABEL_PADDING / 2.0)),
-        subject if subject.mark().is_some() => {
-            Some((it.left - BADGE_WIDTH / 3.0, it.left + BADGE_WIDTH / 3.0))
-        }
-        _ => Some((it.left, it.reach())),
-    });
-    let words = neighbours.filter_map(|it| it.label.as_ref()).map(|it| (it.left, it.right));
-    let obstacles: Vec<(f64, f64)> = shapes.chain(words).collect();
-
+/// Returns the longest words that fit into each period of a bar, between the marks and the other bars on it.
+fn fitting_labels(
+    lanes: &Lanes<'_>,
+    bar: &Bar<'_>,
+    all: &[Bar<'_>],
+    x: &dyn Fn(Time) -> f64,
+    width: f64,
+) -> Vec<Label> {
+    let obstacles = obstacles(bar, all);
     let first_gap = |from: f64, to: f64, needed: f64| {
         let starts = obstacles.iter().map(|it| it.1).filter(|it| *it > from);
         let is_free = |left: &f64| {
@@ -216,49 +240,66 @@ fn fitting_label(lanes: &Lanes<'_>, bar: &Bar<'_>, all: &[Bar<'_>], limit: f64) 
         std::iter::once(from).chain(starts).find(is_free)
     };
 
-    // Each fault of a merged bar keeps its number, so the words follow the last one.
-    let left = if lane == Lane::Fault { bar.last_left } else { bar.left };
-    let start = left + (bar.badge_width() - LABEL_PADDING / 2.0).max(0.0);
-    let after = bar.right.max(start);
-    let inside = |needed| first_gap(start, bar.right, needed);
-    // Words after a bar may skip its mark, but no other bar.
-    let outside = |needed| {
-        let is_next = |it: &Bar<'_>, left| {
-            it.subject().mark().is_none() && (after - BAR_WIDTH_MIN..left).contains(&it.left)
+    // The words after the playhead belong to the topmost bar of their row.
+    let is_covered =
+        matches!(bar.subject(), Subject::Waiting(_)) && lanes.ongoing(Lane::Failure).is_some();
+    let label = |entry: &Entry<'_>, from: f64, to: f64| {
+        let after = to.max(from);
+        let follows = |needed| {
+            let may_follow =
+                |left: &f64| entry.end.is_none() && !is_covered && *left < after + BADGE_WIDTH;
+            first_gap(after, width, needed).filter(may_follow)
         };
-        let is_adjacent = |left: &f64| {
-            *left < after + BADGE_WIDTH
-                && !all.iter().filter(is_neighbour).any(|it| is_next(it, *left))
-        };
-        first_gap(after, limit, needed).filter(is_adjacent)
-    };
-    inside(BADGE_WIDTH).or_else(|| outside(BADGE_WIDTH))?;
+        let place = |needed| first_gap(from, to, needed).or_else(|| follows(needed));
+        let needed = |text: &str| text_metrics::width(text, LABEL_SIZE, true) + LABEL_PADDING;
 
-    let is_over = matches!(summary.subject, Subject::Failure(_)) && summary.end.is_some();
-    let is_outdated =
-        lane == Lane::Error && summary.end.is_none() && bar.longest.0 + 1 < bar.entries.len();
-    let texts = candidate_labels(lanes, bar);
-    texts.iter().enumerate().find_map(|(index, text)| {
-        let needed = text_metrics::width(text, LABEL_SIZE, true) + LABEL_PADDING;
-        // After its tick, a failure has only its duration: a sentence there would seem to describe the later time.
-        let may_follow = !is_outdated && (!is_over || index + 1 == texts.len());
-        let left = inside(needed).or_else(|| outside(needed).filter(|_| may_follow))?;
-        Some(Label { text: text.clone(), left, right: left + needed })
-    })
+        // Most periods of a crowded lane have no room, and need no words.
+        place(BADGE_WIDTH)?;
+        lanes.labels(entry).into_iter().find_map(|text| {
+            let whole = needed(&text);
+            if let Some(left) = place(whole) {
+                return Some(Label { text, is_wrapped: false, left, right: left + whole });
+            }
+
+            // Only the lane of errors is high enough for two lines, and only beside its bar.
+            let left = follows(BADGE_WIDTH).filter(|_| entry.subject.lane() == Lane::Error)?;
+            let lines =
+                text_metrics::wrap_lines(&text, LABEL_SIZE, true, width - left - LABEL_PADDING);
+            let fits = lines.len() == 2 && lines.iter().all(|it| left + needed(it) <= width);
+            fits.then_some(Label { text, is_wrapped: true, left, right: width })
+        })
+    };
+
+    if let Subject::Error(_) = bar.subject() {
+        let of_state = |it: Entry<'_>| label(&it, x(it.start), it.end.map_or(bar.right, x));
+        let mut labels: Vec<Label> = bar.states().rev().filter_map(of_state).collect();
+        labels.dedup_by(|earlier, later| earlier.text == later.text);
+        labels.reverse();
+        return labels;
+    }
+
+    // Each fault of a merged bar keeps its number, so the words follow the last one.
+    let left = if bar.subject().lane() == Lane::Fault { bar.last_left } else { bar.left };
+    let start = left + (bar.badge_width() - LABEL_PADDING / 2.0).max(0.0);
+    label(&bar.summary(), start, bar.right).into_iter().collect()
 }
 
-/// Returns the words that a bar may have, longest first.
-fn candidate_labels(lanes: &Lanes<'_>, bar: &Bar<'_>) -> Vec<String> {
-    let (index, width) = bar.longest;
-    let is_dominant =
-        bar.subject().lane() != Lane::Fault && width >= DOMINANT_SHARE * (bar.right - bar.left);
-    let mut labels = lanes.labels(&if is_dominant { bar.entries[index] } else { bar.summary() });
+/// Returns the ranges of a bar's row that marks, other bars and their words cover.
+fn obstacles(bar: &Bar<'_>, all: &[Bar<'_>]) -> Vec<(f64, f64)> {
+    let lane = bar.subject().lane();
+    let is_neighbour =
+        |it: &&Bar<'_>| it.subject().lane() == lane && it.row == bar.row && !std::ptr::eq(*it, bar);
+    let neighbours = all.iter().filter(is_neighbour);
 
-    if let [text] = &labels[..] {
-        let cuts = SHORTENED_LENGTHS.iter().filter_map(|it| text.char_indices().nth(*it));
-        let shortened: Vec<_> =
-            cuts.map(|(end, _)| format!("{}…", text[..end].trim_end())).collect();
-        labels.extend(shortened);
-    }
-    labels
+    let shapes = neighbours.clone().filter_map(|it| match it.subject() {
+        // From the bottom, the bars of this lane are damage, waiting and failures.
+        Subject::Damage(_) => None,
+        Subject::Waiting(_) if matches!(bar.subject(), Subject::Failure(_)) => None,
+        Subject::Recovery => Some((it.left, it.left + BADGE_WIDTH - LABEL_PADDING / 2.0)),
+        subject if subject.mark().is_some() => {
+            Some((it.left - BADGE_WIDTH / 3.0, it.left + BADGE_WIDTH / 3.0))
+        }
+        _ => Some((it.left, it.reach())),
+    });
+    shapes.chain(neighbours.flat_map(|it| &it.labels).map(|it| (it.left, it.right))).collect()
 }

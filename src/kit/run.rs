@@ -73,6 +73,9 @@ pub trait Run: Any {
     /// See [`Spec::verbs`](faultline_sim::Spec::verbs).
     fn verbs(&self, node: NodeId) -> Vec<faultline_sim::stage::SuggestedAction>;
 
+    /// See [`Protocol::speed_change`](faultline_sim::Protocol::speed_change).
+    fn speed_change(&self, node: NodeId) -> Option<faultline_sim::SpeedChange>;
+
     /// See [`Spec::timeout`](faultline_sim::Spec::timeout).
     fn timeout(&self) -> faultline_sim::Span;
 

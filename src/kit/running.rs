@@ -81,6 +81,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         let is_repairing = spec.is_repairing(world);
         let error_check = error.as_ref().and_then(|_| next_error_check(now, now, settle));
         let latent_error = spec.latent_error(world);
+        report_waiting_dependents(spec, world, requests);
         world.assess_last_step(Findings {
             error,
             latent_error,
@@ -133,6 +134,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
             let error_check =
                 error.as_ref().and_then(|_| next_error_check(world.last().time, due, settle));
             let latent_error = spec.latent_error(world);
+            report_waiting_dependents(spec, world, requests);
             let findings =
                 Findings { error, latent_error, violated: None, requests, is_repairing, settle };
             world.assess_at(findings, due);
@@ -144,6 +146,7 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         scene.requests = self.requests.history().clone();
         scene.damage = self.requests.damage().cloned();
         scene.service = self.service();
+        scene.observations = self.world.ledger().observations_at(scene.time, &self.requests);
         scene
     }
 
@@ -155,6 +158,20 @@ impl<P: Protocol, S: Spec<P>> Running<P, S> {
         step.faults = self.world.ledger().fresh().to_vec();
         step.violation = violation;
         step
+    }
+}
+
+/// Tells the log whether any of the users wait that a lab follows by itself.
+fn report_waiting_dependents<P: Protocol>(
+    spec: &impl Spec<P>,
+    world: &World<P>,
+    requests: &mut RequestLog,
+) {
+    if requests.audience() == Audience::Dependents
+        && world.ledger().service().is_some_and(Service::has_requests)
+        && let Some(count) = spec.dependents_in(UserState::Waiting, world)
+    {
+        requests.set_dependents_waiting(count > 0);
     }
 }
 
@@ -211,11 +228,15 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         let world = &self.world;
         let spec = &self.spec;
         let mut scene = self.with_requests(world.scene(&self.violations, self.service()));
+        let waiting = world.waiting_clients(&self.requests);
         for node in &mut scene.nodes {
             node.beliefs = spec.beliefs(world, node.id);
             node.standing = spec.standing(world, node.id);
             node.panels.extend(spec.node_panels(world, node.id));
             node.caption = spec.caption(world, node);
+            if waiting.contains(&node.id) {
+                node.caption = node.caption.take().map(faultline_sim::NodeCaption::waiting);
+            }
         }
 
         scene.metrics = <dyn Run>::metrics(self);
@@ -299,6 +320,10 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
         self.spec.verbs(&self.world, node)
     }
 
+    fn speed_change(&self, node: NodeId) -> Option<faultline_sim::SpeedChange> {
+        self.world.speed_change(node)
+    }
+
     fn timeout(&self) -> Span {
         self.spec.timeout(&self.world)
     }
@@ -340,7 +365,7 @@ impl<P: Protocol, S: Spec<P>> Run for Running<P, S> {
     }
 
     fn decisions(&self) -> Vec<faultline_sim::decision::Decision> {
-        self.world.decisions()
+        self.world.decisions(self.requests.audience())
     }
 
     fn client_history(&self) -> Option<faultline_sim::linearizability::ClientHistory> {

@@ -1,5 +1,7 @@
 //! The data from which the sentence of a moment is filled in.
 
+use crate::Time;
+
 /// A rule that fired in the last step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
@@ -11,6 +13,9 @@ pub struct Decision {
     pub arguments: Vec<(&'static str, String)>,
     /// The requests that the rule has handled.
     pub requests: Vec<HandledRequest>,
+    /// When the request of an anonymous user began, if a rule with a sentence has fired for one. Such requests have no
+    /// other identity.
+    pub origin: Option<Time>,
 }
 
 /// A report of [`Cx::handle_request`](crate::Cx::handle_request) or [`Cx::finish_request`](crate::Cx::finish_request).
@@ -27,6 +32,7 @@ pub(crate) struct Detail {
     /// The position among the step's firings.
     pub firing: usize,
     pub reason: &'static str,
+    pub origin: Time,
     pub arguments: Vec<(&'static str, String)>,
 }
 

@@ -64,6 +64,17 @@ pub enum Input {
     Set(String, u64),
 }
 
+/// An input that changes the speed of a server with threads.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SpeedChange {
+    /// A fault that halves the number of requests that the server can handle.
+    Halve(Input),
+    /// The repair of a server that is only slowed.
+    Restore(Input),
+    /// The repair of a server that is slowed, and has other faults too.
+    Repair(Input),
+}
+
 impl Input {
     /// Returns whether the input is a fault, and therefore gets an entry in the fault ledger.
     pub fn is_fault(&self) -> bool {

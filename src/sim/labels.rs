@@ -61,6 +61,8 @@ pub struct NodeCaption {
     pub progress: Option<(u32, u32)>,
     /// Whether the caption reports a problem, such as a node that is not getting the votes or answers that it needs.
     pub is_trouble: bool,
+    /// Whether the node is a client whose user waits. The run sets this, and not the lab.
+    pub is_waiting: bool,
     /// The node that a client is talking to.
     pub peer: Option<NodeId>,
 }
@@ -70,5 +72,12 @@ impl NodeCaption {
     pub fn new(text: impl Into<String>) -> NodeCaption {
         let text = text.into();
         NodeCaption { short: text.clone(), text, ..NodeCaption::default() }
+    }
+
+    /// Returns the caption of the same client while its user waits.
+    pub fn waiting(self) -> NodeCaption {
+        let Some(peer) = self.peer else { return NodeCaption { is_waiting: true, ..self } };
+        let short = crate::tr!("short caption of a client" => "waits").into();
+        NodeCaption { text: crate::tr!("waits for {peer}"), short, is_waiting: true, ..self }
     }
 }

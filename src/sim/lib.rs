@@ -125,7 +125,7 @@ pub mod world;
 pub use claim::{Claim, Fact};
 pub use field_type::{FieldType, FieldTypes};
 pub use id::{FaultId, MsgId, NodeId, Ppm, StepIndex};
-pub use input::{Input, InputError};
+pub use input::{Input, InputError, SpeedChange};
 pub use labels::{MessageLabel, NodeCaption, Topic};
 pub use language::Phrase;
 pub use network::{Latency, LinkSettings};

@@ -129,6 +129,12 @@ pub trait Protocol: Clone + Debug + 'static {
         false
     }
 
+    /// Returns the input behind the verb *Slow*, for a server with threads. Without one, that verb delays each event of
+    /// the node beyond the [timeout](crate::Spec::timeout).
+    fn speed_change(&self, _me: NodeId, _config: &Self::Config) -> Option<crate::SpeedChange> {
+        None
+    }
+
     /// Returns the node's state for display. The protocol never reads the view. This method is called before and after
     /// each recorded step, so keep it cheap: prefer numbers and names to formatted text.
     fn view(&self) -> NodeView;
@@ -354,14 +360,16 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Reports that a user's request begins in this step, and returns its first [trace](Cx::trace).
     pub fn begin_request(&mut self) -> RequestTrace {
+        self.effects.latest_origin = Some(self.world_time);
         *self.effects.resumed.insert(RequestTrace { step: self.step, origin: self.world_time })
     }
 
     /// Reports that this step continues a request from `trace`. A node that uses one timer for many requests calls this
-    /// when the timer expires, so that faults and the "why?" trace follow the right request. Only the first call in a
-    /// step counts.
+    /// when the timer expires, so that faults and the "why?" trace follow the right request. Those follow the first
+    /// request of a step, and each rule belongs to the latest.
     pub fn resume(&mut self, trace: RequestTrace) {
         self.effects.resumed.get_or_insert(trace);
+        self.effects.latest_origin = Some(trace.origin);
     }
 
     /// Reports that a rule has fired. `because` describes the facts that triggered the rule, and is called only if the
@@ -389,7 +397,8 @@ impl<P: Protocol> Cx<'_, P> {
     #[inline(never)]
     pub fn record_reason_name(&mut self, reason: &'static str) {
         let firing = self.effects.fired_rules.len() - 1;
-        self.effects.details.push(Detail { firing, reason, arguments: Vec::new() });
+        let origin = self.effects.latest_origin.unwrap_or(self.origin);
+        self.effects.details.push(Detail { firing, reason, origin, arguments: Vec::new() });
     }
 
     /// Records why the latest rule fired. The code that `rules!` generates calls this.
@@ -526,6 +535,8 @@ pub(super) struct Effects<P: Protocol> {
     pub random_picks: Vec<u64>,
     /// The request that the handler has begun or resumed.
     pub resumed: Option<RequestTrace>,
+    /// The origin of the request that the handler has begun or resumed last.
+    pub latest_origin: Option<Time>,
 }
 
 impl<P: Protocol> Effects<P> {
@@ -543,6 +554,7 @@ impl<P: Protocol> Effects<P> {
             firing_lines: Vec::new(),
             random_picks: Vec::new(),
             resumed: None,
+            latest_origin: None,
         }
     }
 
@@ -560,6 +572,7 @@ impl<P: Protocol> Effects<P> {
         self.firing_lines.clear();
         self.random_picks.clear();
         self.resumed = None;
+        self.latest_origin = None;
     }
 
     fn reports(&mut self) -> &mut Reports {

@@ -93,13 +93,17 @@ impl ConsistencyChecker {
 
 /// Summarizes a fault's history. Returns the latest error or failure from which there has been no recovery, if any, and
 /// the set of stages that the fault reached. The set omits `Recovered`, because a recovery is retracted if the problem
-/// returns immediately.
+/// returns immediately. It omits `Masked` after a failure, because the ledger retracts it for a fault that was hidden.
 fn summarize_stages(stages: &[FaultStage]) -> (Option<FaultStage>, BTreeSet<FaultStage>) {
     let trouble = |stage: &FaultStage| {
         matches!(stage, FaultStage::Error | FaultStage::Failure | FaultStage::Recovered)
     };
     let last = stages.iter().rev().copied().find(trouble).filter(|it| *it != FaultStage::Recovered);
-    (last, stages.iter().copied().filter(|stage| *stage != FaultStage::Recovered).collect())
+    let is_final = |stage: &FaultStage| match stage {
+        FaultStage::Masked => !stages.contains(&FaultStage::Failure),
+        _ => *stage != FaultStage::Recovered,
+    };
+    (last, stages.iter().copied().filter(is_final).collect())
 }
 
 fn build_diagram(scene: &Scene) -> Diagram {
@@ -110,7 +114,8 @@ fn build_diagram(scene: &Scene) -> Diagram {
 fn shading_error(scene: &Scene) -> Option<String> {
     let diagram = build_diagram(scene);
     let lasts = diagram.failing.last().is_some_and(|stretch| stretch.lasts);
-    if lasts != scene.service.failed {
+    // The verdict counts a harmed request for a whole window, and the diagram only until the failure is over.
+    if lasts != scene.observations.failures.ongoing().is_some() || lasts && !scene.service.failed {
         return Some(format!("at {} {}, and {:?}", scene.time, scene.service, diagram.failing));
     }
     let present = scene.faults.iter().map(|fault| fault.present);

@@ -48,10 +48,12 @@ pub fn check_observations(session: &Session) {
     let scene = session.run().outline();
     let script = session.script_to_here();
     let count = run.user_count();
-    assert_eq!(count.failed, scene.service.failing, "{script}");
+    let is_over = scene.service.failed && !run.requests().present_service().failed;
+    let forgotten = if is_over { scene.service.failing } else { 0 };
+    assert_eq!(count.failed + forgotten, scene.service.failing, "{script}");
     // Waiting requests have no outcome yet, so a crowd's total leaves them out.
     assert!(
-        [count.total(), count.total() - count.waiting].contains(&scene.service.total),
+        [count.total(), count.total() - count.waiting].contains(&(scene.service.total - forgotten)),
         "{count:?}\n{script}"
     );
     let headline = CheckedHeadline::of(lab, run, &scene);
@@ -80,6 +82,11 @@ pub fn check_observations(session: &Session) {
         count.failed > 0 && scene.service.failed,
         "{entries:?}\n{script}"
     );
+    let is_waiting =
+        entries.iter().any(|it| matches!(it.subject, Subject::Waiting(_)) && it.end.is_none());
+    assert!(is_waiting || run.requests().held_up(scene.time) == 0, "{entries:?}\n{script}");
+    assert!(!is_waiting || count.waiting + count.failed > 0, "{count:?}\n{script}");
+    assert!(!is_lit(Lane::Failure) || is_lit(Lane::Error), "{entries:?}\n{script}");
     assert_eq!(has_damage, scene.damage.is_some(), "{entries:?}\n{script}");
 
     // Only start-up may hide an error, and nothing is drawn before it ends.

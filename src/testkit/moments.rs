@@ -48,10 +48,9 @@ pub fn assert_counts_agree(lab: &'static Lab, forms: &[&str]) {
     let words = |text: &str| text.replace(|it: char| it.is_ascii_digit(), "");
     let mut unseen = forms.to_vec();
     assert_always(lab, |drawn, count| {
-        let failed = drawn.scene.service.failing;
         let values = [
             ("{served}", count.served),
-            ("{failed}", failed),
+            ("{failed}", count.failed),
             ("{waiting}", count.waiting),
             ("{total}", count.total()),
         ];

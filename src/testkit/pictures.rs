@@ -219,7 +219,8 @@ fn accuracy_errors(scene: &Scene, picture: &Picture) -> Vec<String> {
     // Without a running client, the log only keeps its last failure.
     let clients = || scene.nodes.iter().filter(|node| node.id.is_client());
     let is_idle = clients().next().is_some() && clients().all(|it| it.condition != Condition::Up);
-    if scene.service.failed && !is_idle && !picture.marks.iter().any(shows_failure) {
+    let is_failing = scene.observations.failures.ongoing().is_some();
+    if is_failing && !is_idle && !picture.marks.iter().any(shows_failure) {
         problems.push(format!("it looks healthy, but {}", scene.service));
     }
     problems

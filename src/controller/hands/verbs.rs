@@ -5,7 +5,9 @@ use faultline_play::Session;
 use faultline_play::explain::names::labels::input_label;
 use faultline_sim::stage::StagedRequest;
 use faultline_sim::view::{SceneLink, SceneNode};
-use faultline_sim::{Condition, Input, Latency, LinkSettings, MsgId, NodeId, Ppm, Scene, Span, tr};
+use faultline_sim::{
+    Condition, Input, Latency, LinkSettings, MsgId, NodeId, Ppm, Scene, Span, SpeedChange, tr,
+};
 
 use super::Limits;
 use super::network::{Ways, cut_link, heal, is_client, separate, sides, with_node_moved};
@@ -93,14 +95,16 @@ impl List<'_> {
                 Input::Slow(id, Span::ZERO),
             );
         } else if node.condition != Condition::Down {
-            let slow = Input::Slow(id, self.delay());
-            self.add(Other, tr!("verb: make slow" => "Slow"), input_label(lab, &slow), slow);
+            self.add_for_speed(node);
         }
         self.add_for_side_of(id, &name);
 
-        let own =
-            self.session.run().verbs(id).into_iter().filter(|_| node.condition == Condition::Up);
-        for action in own.take(OWN_VERBS_MAX) {
+        let mut own = self.session.run().verbs(id);
+        own.retain(|action| {
+            node.condition == Condition::Up
+                && self.verbs.iter().all(|it| it.inputs != action.inputs)
+        });
+        for action in own.into_iter().take(OWN_VERBS_MAX) {
             let label = lab.with_node_names(&action.label);
             self.add_ways(
                 Other,
@@ -109,6 +113,28 @@ impl List<'_> {
                 vec![action.inputs],
             );
         }
+    }
+
+    /// A server with threads slows to half speed, unless a task allows only the action `slow`.
+    fn add_for_speed(&mut self, node: &SceneNode) {
+        let lab = self.session.lab();
+        let change =
+            self.session.run().speed_change(node.id).filter(|_| node.condition == Condition::Up);
+        let halve = match change {
+            Some(SpeedChange::Restore(repair)) => {
+                let name = tr!("Restore speed of {name}", name = lab.node_in_sentence(node.id));
+                return self.add(VerbKind::Other, tr!("Restore speed"), name, repair);
+            }
+            Some(SpeedChange::Repair(repair)) => {
+                return self.add(VerbKind::Other, tr!("Repair"), input_label(lab, &repair), repair);
+            }
+            Some(SpeedChange::Halve(fault)) => Some(fault),
+            None => None,
+        };
+
+        let ways = halve.into_iter().chain([Input::Slow(node.id, self.delay())]).map(|it| vec![it]);
+        let slow = Limits::of(self.session).choose(ways.collect()).remove(0);
+        self.add(VerbKind::Other, tr!("verb: make slow" => "Slow"), input_label(lab, &slow), slow);
     }
 
     fn add_for_side_of(&mut self, id: NodeId, name: &str) {

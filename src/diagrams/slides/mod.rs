@@ -155,8 +155,9 @@ pub fn series(script: &Script, moments: Moments) -> Result<(Vec<Slide>, usize), 
         let scene = run.scene();
         let headline = CheckedHeadline::of(lab, run, &scene);
 
-        // A headline whose numbers change is still the same headline.
-        let sentence = (headline.id, headline.added.clone());
+        // A headline is still the same if its numbers change, or if a wait comes or goes beside it.
+        let added = headline.added.iter().copied().filter(|it| *it != "waiting");
+        let sentence = (headline.id, added.collect::<Vec<_>>());
         if moments == Moments::Sentences && sentence == last {
             return;
         }

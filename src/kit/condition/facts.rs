@@ -42,6 +42,8 @@ readings! {
     fact count "counted" => run.user_count().total(),
     /// The users that are counted as waiting.
     fact count "counted-waiting" => run.user_count().waiting,
+    /// The users that are counted as failed.
+    fact count "counted-failed" => run.user_count().failed,
     /// The users that are counted as served.
     fact count "counted-served" => run.user_count().served,
     /// No user has sent a request since the latest harm.

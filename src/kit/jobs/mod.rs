@@ -40,7 +40,7 @@ mod storage;
 pub use client::JobClient;
 pub use leader_state::{LeaderDecision, LeaderState};
 pub use message::{JobAnswer, JobMsg, JobRequest, JobTimer, Record};
-pub use monitor::{FENCED, JobMonitor, find_storage};
+pub use monitor::{FENCED, JobMonitor, find_storage, sole_leader};
 pub use rules::{JobRule, reasons};
 pub use storage::Storage;
 

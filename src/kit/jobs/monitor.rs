@@ -1,5 +1,8 @@
 //! Checks the results of a job from outside the system.
 
+use std::collections::BTreeSet;
+use std::ops::Range;
+
 use crate::Definition;
 use faultline_sim::world::StepKind;
 use faultline_sim::{
@@ -23,8 +26,10 @@ pub struct JobMonitor {
     clients: Vec<ClientSnapshot>,
     /// Number of accepted writes.
     pub accepted_writes: u64,
-    /// The most accepted writes that a running leader has lacked.
+    /// The most accepted writes that a [sole leader](sole_leader) has lacked.
     pub most_lost_writes: u64,
+    /// The number that the latest sole leader lacked.
+    present_loss: u64,
     /// When the last write was accepted. This time is used to find the longest gap between two writes. That gap
     /// measures the failover time.
     last_write_accepted_at: Option<Time>,
@@ -51,8 +56,8 @@ struct ClientSnapshot {
     /// The newest version that the client has ever used.
     highest_version: u32,
     completed_operations: u32,
-    /// The numbers of the client's accepted writes, in ascending order.
-    accepted_writes: SharedVec<u32>,
+    /// The numbers of the client's accepted writes in ascending order, each with the leader that accepted it.
+    accepted_writes: SharedVec<(u32, NodeId)>,
     /// The newest confirmed version at the time when the client began its read.
     confirmed_at_read_start: u32,
     is_reading: bool,
@@ -68,6 +73,7 @@ impl JobMonitor {
             clients,
             accepted_writes: 0,
             most_lost_writes: 0,
+            present_loss: 0,
             last_write_accepted_at: None,
             longest_write_gap: Span::ZERO,
             published_version: 0,
@@ -124,8 +130,8 @@ impl JobMonitor {
 
         match job {
             Some(Job::Primary) if done => {
-                let index = seen.accepted_writes.partition_point(|it| *it <= job_client.newest);
-                seen.accepted_writes.insert(index, job_client.newest);
+                let index = seen.accepted_writes.partition_point(|it| it.0 <= job_client.newest);
+                seen.accepted_writes.insert(index, (job_client.newest, job_client.leader()));
                 self.accepted_writes += 1;
                 let since = self.last_write_accepted_at.replace(world.now());
                 let gap = since.map_or(Span::ZERO, |since| world.now().since(since));
@@ -163,14 +169,36 @@ impl JobMonitor {
 
     /// Returns the number of accepted writes that the leader lacks, or zero if there is no leader.
     pub fn lost_writes<P: JobView>(&self, world: &World<P>) -> u64 {
-        let Some(state) = leader_state(world) else { return 0 };
-        let of = |(index, seen): (usize, &ClientSnapshot)| {
-            let writer = NodeId::new('w', index as u8 + 1);
-            let accepted_below = |end| seen.accepted_writes.partition_point(|it| *it < end) as u64;
-            let lost = state.missing_rows(writer);
-            lost.map(|gap| accepted_below(gap.end) - accepted_below(gap.start)).sum::<u64>()
-        };
-        self.clients.iter().enumerate().map(of).sum()
+        self.gaps(world).map(|(_, gap)| gap.len() as u64).sum()
+    }
+
+    /// Returns the nodes that accepted the [lost writes](JobMonitor::lost_writes), in ascending order.
+    pub fn acceptors_of_lost_writes<P: JobView>(&self, world: &World<P>) -> Vec<NodeId> {
+        let lost = self.gaps(world).flat_map(|(seen, gap)| seen.accepted_writes.range(gap));
+        BTreeSet::from_iter(lost.map(|(_, acceptor)| *acceptor)).into_iter().collect()
+    }
+
+    /// Returns the number of accepted writes that will be lost if the highest of several leaders prevails.
+    pub fn writes_at_risk<P: JobView>(&self, world: &World<P>) -> u64 {
+        if sole_leader(world).is_some() {
+            0
+        } else {
+            self.lost_writes(world).saturating_sub(self.present_loss)
+        }
+    }
+
+    /// Returns the ranges of each client's accepted writes that the leader lacks.
+    fn gaps<'a, P: JobView>(
+        &'a self,
+        world: &'a World<P>,
+    ) -> impl Iterator<Item = (&'a ClientSnapshot, Range<usize>)> {
+        let state = leader_state(world);
+        self.clients.iter().zip(1..).flat_map(move |(seen, number)| {
+            let accepted_below = |end| seen.accepted_writes.partition_point(|it| it.0 < end);
+            let gaps =
+                state.into_iter().flat_map(move |it| it.missing_rows(NodeId::new('w', number)));
+            gaps.map(move |gap| (seen, accepted_below(gap.start)..accepted_below(gap.end)))
+        })
     }
 
     /// Returns the number of tasks that were done twice or forgotten. A task is forgotten if no worker has it and the
@@ -221,7 +249,11 @@ impl JobMonitor {
             }
             Job::Lock => phrase!("the storage holds a late write of an earlier lock holder"),
             Job::Config => phrase!("a reader got an older version than before"),
-            Job::Primary | Job::Tasks => return None,
+            Job::Primary => {
+                let (leader, _) = leader(world).filter(|_| self.writes_at_risk(world) > 0)?;
+                return Some(phrase!("accepted writes are at risk, because {leader} lacks them"));
+            }
+            Job::Tasks => return None,
         };
 
         (self.wrong_results(world) > 0).then_some(what)
@@ -267,10 +299,9 @@ impl JobMonitor {
             }
         }
 
-        // Lost writes and tasks are counted against the current leader's state, so they cannot be counted while there
-        // is no leader.
+        // Writes and tasks are only at risk while the leader that has them may still prevail.
         let (amount, what) = match job {
-            Job::Primary | Job::Tasks if leader_state(world).is_none() => return,
+            Job::Primary | Job::Tasks if sole_leader(world).is_none() => return,
             Job::Primary => (self.lost_writes(world), msg!("accepted writes lost")),
             Job::Tasks => {
                 (self.duplicated_or_lost_tasks(world), msg!("tasks done twice or not at all"))
@@ -282,13 +313,9 @@ impl JobMonitor {
             Job::Config => return,
         };
 
-        // A paused leader lacks its successor's writes, but destroys them only if it resumes.
-        let is_running = |(id, _)| world.condition(id) == Some(Condition::Up);
-        if job == Job::Primary
-            && amount > self.most_lost_writes
-            && leader(world).is_some_and(is_running)
-        {
-            self.most_lost_writes = amount;
+        if job == Job::Primary {
+            self.present_loss = amount;
+            self.most_lost_writes = self.most_lost_writes.max(amount);
         }
 
         log.set_damage(amount, || {
@@ -328,6 +355,15 @@ impl JobMonitor {
 pub fn find_storage<P: JobView>(world: &World<P>) -> Option<&Storage> {
     let id = *world.roster().all('s').first()?;
     world.nodes().find(|(node, ..)| *node == id).and_then(|(_, _, node)| node.storage())
+}
+
+/// Returns the leader with the highest rank, if it is running and no other running node leads.
+pub fn sole_leader<P: JobView>(world: &World<P>) -> Option<NodeId> {
+    let (highest, _) = leader(world)?;
+    let mut running = world
+        .nodes()
+        .filter(|(_, condition, node)| *condition == Condition::Up && node.in_charge().is_some());
+    (running.next()?.0 == highest && running.next().is_none()).then_some(highest)
 }
 
 /// Returns the job state of the current leader, if there is one.

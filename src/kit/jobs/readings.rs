@@ -22,7 +22,7 @@ macro_rules! readings_with_jobs {
             metric count "writes accepted" in "writes" if has_job($world, Job::Primary) => {
                 $spec.job_monitor.accepted_writes
             },
-            /// `job=primary`: the most accepted writes that a running leader has lacked.
+            /// `job=primary`: the most accepted writes that a leader has lacked while no other led.
             metric count "writes lost" in "writes" if has_job($world, Job::Primary) => {
                 $spec.job_monitor.most_lost_writes
             },
@@ -52,6 +52,11 @@ macro_rules! readings_with_jobs {
             metric count "reads that went back" in "reads" if has_job($world, Job::Config) => {
                 $spec.job_monitor.non_monotonic_reads
             },
+
+            /// `job=primary`: the accepted writes that the highest leader lacks.
+            fact count "missing-writes" => $spec.job_monitor.lost_writes($world),
+            /// `job=primary`: the nodes that accepted the writes which the highest leader lacks.
+            fact nodes "acceptors-of-missing-writes" => $spec.job_monitor.acceptors_of_lost_writes($world),
 
             $($own)*
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_sim::{FieldType, Ppm, Span};
+use faultline_sim::{FieldType, Input, NodeId, Ppm, Span, SpeedChange};
 
 /// The result of [`Health::word`] for a healthy server.
 pub const HEALTHY: &str = "well";
@@ -32,6 +32,26 @@ impl Health {
             && self.failing == Ppm::NEVER
             && self.lost == Ppm::NEVER
             && self.pattern.is_empty()
+    }
+
+    /// Returns the input that halves the server's speed, or its repair. `work` is the mean time of its work on a request.
+    /// A server that only passes calls on has no work to slow down, and so loses half of its threads.
+    pub fn speed_change(&self, server: NodeId, work: Span) -> SpeedChange {
+        if self.slow > Span::ZERO || self.lost != Ppm::NEVER {
+            let mend = Input::Command(server, "mend".into());
+            return if self.is_failing() {
+                SpeedChange::Repair(mend)
+            } else {
+                SpeedChange::Restore(mend)
+            };
+        }
+
+        let fault = if work > Span::ZERO {
+            format!("slow {}", work.to_script())
+        } else {
+            "capacity 50%".into()
+        };
+        SpeedChange::Halve(Input::Fault(server, fault))
     }
 
     /// Reduces the server to this fraction of its threads.

@@ -291,6 +291,10 @@ impl<M: Mechanism> Protocol for PathNode<M> {
         }
     }
 
+    fn speed_change(&self, me: NodeId, config: &M::Config) -> Option<faultline_sim::SpeedChange> {
+        (!me.is_client()).then(|| self.health.speed_change(me, config.work(me).1))
+    }
+
     fn has_active_fault(&self) -> bool {
         !self.health.is_healthy()
     }

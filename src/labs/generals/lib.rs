@@ -108,7 +108,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "together",
     promises: &[Promise::new("Mislead a loyal general", "not split")
-        .with_failure_description("loyal generals decide differently")
+        .with_failure_description("a loyal general makes the wrong decision")
         .with_actions(&["tell"])],
     commands: Command::DEFINITIONS,
     faults: Fault::DEFINITIONS,

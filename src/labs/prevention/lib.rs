@@ -102,7 +102,7 @@ pub static LAB: Lab = Lab {
     readings: spec::READINGS,
     recovers_to: "served",
     promises: &[Promise::new("Get a bad version past every barrier", "few-hurt")
-        .with_failure_description("a bad version harms many users")
+        .with_failure_description("at least 100 requests fail with a bad version")
         .with_effect_delay(Span::from_secs(90))
         .with_actions(&["typo", "wrong-value", "bug", "load-bug", "release"])],
     commands: Command::DEFINITIONS,

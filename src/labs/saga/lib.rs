@@ -107,7 +107,7 @@ pub static LAB: Lab = Lab {
     recovers_to: "served",
     promises: &[
         Promise::new("Leave money missing from both accounts", "not middle")
-            .with_failure_description("money is missing from both accounts")
+            .with_failure_description("the two accounts do not add up")
             .with_min_duration(Span::from_secs(10))
             .with_actions(&["refuse", "refuse-undo", "drop", "delay", "spend"]),
         Promise::new("Execute a step twice", "done-once").relying_on(Assumption::DisksSurvive),

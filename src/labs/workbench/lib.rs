@@ -67,7 +67,7 @@ pub static LAB: Lab = Lab {
             .with_failure_description("a node misses a broadcast")
             .with_min_duration(Span::from_secs(1)),
         Promise::new("Recover a worker that is alive", "covered")
-            .with_failure_description("a worker that is alive is recovered")
+            .with_failure_description("a recovery is needless or missing")
             .with_min_duration(Span::from_secs(1)),
         Promise::new("Make the breaker reject calls to a healthy service", "not open")
             .with_failure_description("the breaker is open, and rejects calls")

@@ -31,6 +31,7 @@ enum Event {
     Retry(NodeId, NodeId),
     Reply(NodeId, NodeId, Look),
     LateAnswer(NodeId, NodeId),
+    LostCall(NodeId, NodeId),
     LostReply(NodeId, NodeId),
     Expiry(NodeId, NodeId),
 }
@@ -42,6 +43,8 @@ pub struct Passage {
     pub first_tries: u64,
     /// Number of calls that a retry has caused, here or upstream.
     pub retries: u64,
+    /// Number of the calls of either kind that the network has lost.
+    pub lost_calls: u64,
     /// Number of good answers that the callee has sent.
     pub answers: u64,
     /// Number of those answers whose caller had already stopped waiting.
@@ -67,7 +70,11 @@ pub struct Passage {
 impl Passage {
     /// Returns the rate of the calls that are arriving now.
     pub fn flow(&self) -> u64 {
-        if self.is_calling && !self.loses_calls { self.first_tries + self.retries } else { 0 }
+        if self.is_calling && !self.loses_calls {
+            (self.first_tries + self.retries).saturating_sub(self.lost_calls)
+        } else {
+            0
+        }
     }
 }
 
@@ -107,6 +114,9 @@ impl Traffic {
             if let Event::Reply(from, to, look) = event {
                 self.record_reply((from, to), look, flight.sent_at, world.now());
             }
+            if matches!(message, Msg::Request(_)) && is_lost(flight.fate) {
+                self.record(Event::LostCall(from, flight.to), flight.sent_at, world.now());
+            }
             if matches!(message, Msg::Reply(_))
                 && (is_lost(flight.fate) || world.node(flight.to).is_none())
             {
@@ -145,6 +155,7 @@ impl Traffic {
         Passage {
             first_tries: first_tries.0,
             retries: retries.0,
+            lost_calls: measure(Event::LostCall(caller, callee)).0,
             answers,
             late_answers: measure(Event::LateAnswer(callee, caller)).0,
             rejections,

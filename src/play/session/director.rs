@@ -1,19 +1,28 @@
 //! Paces playback after a user's action, so that each of the following moments gets the same time on screen.
 
-use faultline_kit::run_until;
-use faultline_sim::{Condition, Look, Span, Time};
+use faultline_sim::{Audience, Span, Time};
 
 use super::pacing::{Rhythm, Segment};
 use super::{CHANGE_MAX, STEPS_PER_PRESS, Session};
-use crate::explain::headline::has_leaders;
 use crate::explain::walk::Moments;
 
 /// Real microseconds from one moment to the next.
-const MOMENT_US: u64 = 1_200_000;
+const MOMENT_US: u64 = 1_000_000;
+/// A stream of requests never plays more than this many times slower than real time.
+const STREAM_SLOWDOWN_MAX: u64 = 15;
 /// The longest wait for a moment, in real seconds at the lab's speed. It limits the work in a busy run.
 const LOOK_AHEAD_SECONDS: u64 = 150;
 
 impl Session {
+    /// Returns the least simulated time per real second of the automatic speed.
+    pub fn slowest_tempo(&self) -> Span {
+        Span(if self.has_stream() { 1_000_000 / STREAM_SLOWDOWN_MAX } else { 0 })
+    }
+
+    fn has_stream(&self) -> bool {
+        matches!(self.run().requests().audience(), Audience::Crowd(_))
+    }
+
     /// Computes the pacing for what follows from the latest action. After the last moment, one more second plays at
     /// `tempo`, which is the simulated time per real second.
     ///
@@ -40,38 +49,14 @@ impl Session {
         }
 
         times.push(times[times.len() - 1] + tempo);
-        let has_candidate = self.has_candidate_at(&times);
-
-        // A class can only feel a timeout at a steady speed, so an election and the wait before it are one segment.
-        let first = has_candidate.iter().position(|it| *it).unwrap_or_default();
-        let starts = (first..times.len()).filter(|index| !has_candidate[*index]);
-        let mut starts: Vec<usize> =
-            [0].into_iter().chain(starts).chain([times.len() - 1]).collect();
-        starts.dedup();
-        let segment = |pair: &[usize]| {
-            Segment::shown_for(
-                times[pair[0]],
-                times[pair[1]],
-                MOMENT_US * (pair[1] - pair[0]) as u64,
-            )
+        let segment = |&[from, until]: &[Time; 2]| {
+            let slowest = if self.has_stream() {
+                until.since(from).us() * STREAM_SLOWDOWN_MAX
+            } else {
+                MOMENT_US
+            };
+            Segment::shown_for(from, until, MOMENT_US.min(slowest))
         };
-        Rhythm::from_segments(starts.windows(2).map(segment).collect())
-    }
-
-    /// Returns for each of these later times whether a running node is then a candidate.
-    fn has_candidate_at(&self, times: &[Time]) -> Vec<bool> {
-        if !has_leaders(self.lab()) {
-            return vec![false; times.len()];
-        }
-
-        let mut run = self.run().snapshot();
-        let has_candidate = |time: &Time| {
-            run_until(&mut *run, *time);
-            run.outline()
-                .nodes
-                .iter()
-                .any(|it| it.condition == Condition::Up && it.view.look == Look::Candidate)
-        };
-        times.iter().map(has_candidate).collect()
+        Rhythm::from_segments(times.array_windows().map(segment).collect())
     }
 }

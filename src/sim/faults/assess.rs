@@ -26,7 +26,7 @@ pub struct Findings<'a> {
     /// The invariant that this step violated, if any.
     pub violated: Option<Broken>,
     /// The clients' requests and their outcomes.
-    pub requests: &'a RequestLog,
+    pub requests: &'a mut RequestLog,
     /// Whether a repair in progress may interrupt the service again. See
     /// [`Spec::is_repairing`](crate::Spec::is_repairing).
     pub is_repairing: bool,
@@ -78,13 +78,20 @@ impl Ledger {
         step: Option<StepIndex>,
     ) {
         let latent_error = findings.latent_error.take();
-        let damage = findings.requests.damage();
-        self.assess_faults(findings, at, step);
-        self.record_wrong_state(latent_error, damage, at.time, step);
+        self.assess_faults(&mut findings, at, step);
+        self.observe(findings.requests, latent_error, at.time, step);
     }
 
-    fn assess_faults(&mut self, findings: Findings<'_>, at: RunPoint, step: Option<StepIndex>) {
-        let Findings { error, violated, requests, is_repairing, settle, .. } = findings;
+    fn assess_faults(
+        &mut self,
+        findings: &mut Findings<'_>,
+        at: RunPoint,
+        step: Option<StepIndex>,
+    ) {
+        let Findings { is_repairing, settle, .. } = *findings;
+        let error = findings.error.take();
+        let violated = findings.violated.take();
+        let requests = &*findings.requests;
 
         self.is_repairing = is_repairing;
         if requests.is_backlog_growing() {
@@ -136,7 +143,11 @@ impl Ledger {
         let not_served = is_failing.then_some(SystemError::NotServed);
         let error = violated.map(SystemError::Violated).or(error).or(not_served);
         self.record_error_state(error, is_failing, at);
-        self.observations.record_failure(service.failed, requests, at.time, step);
+        match (service.failed, self.failed_periods.ongoing()) {
+            (true, None) => self.failed_periods.begin(at.time, step, ()),
+            (true, Some(())) => self.failed_periods.extend(at.time),
+            (false, _) => self.failed_periods.end(at.time),
+        }
         self.service = Some(service);
 
         if is_severe || (self.has_worked && self.error.is_some()) {
@@ -212,9 +223,13 @@ impl Ledger {
 
     /// Moves the faults responsible for the current error or failure to the corresponding stage.
     fn attribute_error_or_failure(&mut self, signs: Signs, requests: &RequestLog, at: RunPoint) {
+        let unmasked = self.unmasked_faults(at.time);
         let state = Some((self.is_failing, self.settle));
-        let has_news =
-            signs.begins || signs.is_worse || signs.has_new_error || signs.harm != Harm::None;
+        let has_news = !unmasked.is_empty()
+            || signs.begins
+            || signs.is_worse
+            || signs.has_new_error
+            || signs.harm != Harm::None;
         if std::mem::replace(&mut self.last_attribution, state) == state && !has_news {
             return;
         }
@@ -239,21 +254,27 @@ impl Ledger {
             blamed.retain(is_wipe);
         }
 
+        blamed.extend(unmasked);
         blamed.extend(self.faults_prolonging(&harmful, requests));
         if signs.harm == Harm::Unexplained && blamed.is_empty() {
             blamed.extend(self.blame_aggravating_setting(requests, at));
         }
 
         let mut erring = blamed.clone();
-        // An error that has outlived all of its known causes belongs to the next fault that is detected.
-        let has_cause =
-            |it: &usize| self.faults[*it].present && self.faults[*it].has(FaultStage::Error);
-        if self.error() != Some(&SystemError::NotServed)
-            && !self.non_dormant_indices.iter().any(has_cause)
-        {
+        // A detected fault takes over an error that has outlived its causes, and shares that of the faults with which it
+        // was injected. The error of a link that is cut both ways begins with the first direction, whichever matters.
+        if self.has_reported_error() {
+            let causes = self.non_dormant_indices.iter().map(|it| &self.faults[*it]);
+            let causes = causes.filter(|it| it.present && it.has(FaultStage::Error));
+            let shares_error = |index: &usize| {
+                let fault = &self.faults[*index];
+                fault.present
+                    && causes.clone().all(|it| it.introduced().time == fault.introduced().time)
+            };
             let detected = self.step_changes.iter().filter(|it| it.stage == FaultStage::Detected);
-            let detected = detected.filter_map(|change| self.index_of(change.fault?));
-            erring.extend(detected.filter(|it| self.faults[*it].present));
+            erring.extend(
+                detected.filter_map(|change| self.index_of(change.fault?)).filter(shares_error),
+            );
         }
 
         if signs.has_new_error && (blamed.is_empty() || self.is_failing) {

@@ -159,6 +159,33 @@ impl Ledger {
         self.step_changes.iter().filter_map(prolongs).collect()
     }
 
+    /// Returns the crashes and cuts that the blamed faults hid, once the failure has outlasted those by a settling time.
+    /// They no longer count as masked.
+    pub(super) fn unmasked_faults(&mut self, now: Time) -> Vec<usize> {
+        let settle = self.settle;
+        let Some(repaired) = self.unmasked_at.take_if(|it| now.since(*it) >= settle) else {
+            return Vec::new();
+        };
+        let has_cause = |it: &usize| self.faults[*it].present && self.has_failed(*it);
+        if !self.is_failing || self.non_dormant_indices.iter().any(has_cause) {
+            return Vec::new();
+        }
+
+        let hidden = self.open_faults_where(|it| {
+            let evidence = &self.evidence[it];
+            self.faults[it].present
+                && (self.last_failing_period.0..=repaired)
+                    .contains(&self.faults[it].introduced().time)
+                && matches!(evidence.kind, FaultKind::Stop | FaultKind::Loss)
+                && self.weight(it) == Weight::Major
+                && !evidence.is_survivable()
+        });
+        for &index in &hidden {
+            self.record_mut(index).history.retain(|it| it.stage != FaultStage::Masked);
+        }
+        hidden
+    }
+
     /// Returns whether a fault has had a significant effect, and is not yet masked or recovered.
     fn is_fresh_suspect(&self, index: usize, now: Time) -> bool {
         let fault = &self.faults[index];

@@ -4,6 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
+use super::Obstruction;
 use crate::{Broken, Phrase, phrase};
 
 /// Incorrect state inside a system. `Display` translates it.
@@ -15,6 +16,8 @@ pub enum SystemError {
     Violated(Broken),
     /// Users are not served, and the state that causes it is unknown.
     NotServed,
+    /// Something stands in the users' way, and the lab reports no error. Only the lanes have this error.
+    Obstructed(Obstruction),
 }
 
 impl SystemError {
@@ -24,11 +27,12 @@ impl SystemError {
             SystemError::Described(phrase) => phrase.clone(),
             SystemError::Violated(broken) => broken.phrase(),
             SystemError::NotServed => phrase!("users are not served"),
+            SystemError::Obstructed(obstruction) => obstruction.phrase(),
         }
     }
 
     /// Returns whether two errors are equal, or are descriptions that differ only in their numbers.
-    pub(super) fn is_like(&self, other: &SystemError) -> bool {
+    pub fn is_like(&self, other: &SystemError) -> bool {
         match (self, other) {
             (SystemError::Described(own), SystemError::Described(other)) => {
                 own.has_same_words(other)

@@ -107,6 +107,7 @@ impl Ledger {
     /// Records how a fault that has just been injected acts.
     pub(crate) fn set_kind(&mut self, id: FaultId, kind: FaultKind, now: Time) {
         let Some(index) = self.index_of(id) else { return };
+        self.pending_faults.take();
         let evidence = &mut Rc::make_mut(&mut self.evidence)[index];
         evidence.kind = kind;
         evidence.follows_unexplained_harm =

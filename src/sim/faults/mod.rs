@@ -40,6 +40,8 @@
 //!   requests begin to fail without an obstacle, and no blamed fault accounts for it. It also joins if it first takes
 //!   effect at a node that a blamed fault has hit, or causes a false alarm in a lab without requests. While a crash
 //!   or a cut keeps every user from being served, only another crash or pause joins on the evidence of requests.
+//! * **A failure that outlasts all blamed faults by a settling time** is also blamed on the crashes and cuts that began
+//!   during it and are still present. They then no longer count as masked.
 //! * **Every failure and every violation has a cause.** Without direct evidence, the ledger blames the faults that have
 //!   had a significant effect, including those that ended while the harmed request was open. If there are none, it
 //!   blames the first of these that exists: the newest setting, manually fired timer or
@@ -60,6 +62,8 @@ mod evidence;
 mod inputs;
 mod interventions;
 mod note;
+mod observations;
+mod obstruction;
 mod pending;
 mod periods;
 mod record;
@@ -70,7 +74,9 @@ pub use error::SystemError;
 pub(crate) use evidence::{FOREVER, FaultKind, SIGNIFICANT_DELAY};
 pub(crate) use inputs::FaultInputs;
 pub use note::ServiceNote;
-pub use periods::{Harm, Observations, PERIODS_MAX, Period, Periods};
+pub use observations::{Harm, Observations};
+pub use obstruction::Obstruction;
+pub use periods::{PERIODS_MAX, Period, Periods};
 pub use record::{FaultRecord, HistoryEntry};
 pub use stage::{FaultStage, StageChange};
 
@@ -160,7 +166,13 @@ pub struct Ledger {
     last_unhealthy_at: Time,
     /// The service after the last step, or `None` before the first step.
     service: Option<Service>,
+    /// The periods in which the verdict on the service was a failure.
+    failed_periods: Periods<()>,
     pub(crate) observations: Observations,
+    /// The time of the latest assessment.
+    observed_at: Time,
+    /// When a fault that is blamed for a failure last ended, until the faults that it hid have been reconsidered.
+    unmasked_at: Option<Time>,
     /// Whether the system has ever worked.
     has_worked: bool,
     /// The settling time as of the last step.
@@ -237,9 +249,9 @@ impl Ledger {
         self.service.as_ref()
     }
 
-    /// Returns the intervals in which users were not served, oldest first.
+    /// Returns the intervals in which the service counted as failing, oldest first.
     pub fn failures(&self) -> &[(Time, Time)] {
-        self.observations.failures.spans()
+        self.failed_periods.spans()
     }
 
     #[inline]
@@ -366,6 +378,9 @@ impl Ledger {
             let fault = self.record_mut(index);
             fault.present = false;
             fault.ended = Some(at.time);
+            if self.has_failed(index) {
+                self.unmasked_at = Some(at.time);
+            }
         }
     }
 

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use crate::time::Time;
 
+use super::evidence::FaultKind;
 use super::{FaultStage, Ledger};
 
 #[derive(Debug, Default)]
@@ -20,6 +21,8 @@ pub(super) struct PendingFaults {
     pub earliest_unsettled: Option<Time>,
     /// Whether the design flaw is among the faults that are not dormant.
     pub has_design_flaw: bool,
+    /// Whether a fault may delay requests without being their obstacle: it is a short delay, or its effect is still open.
+    pub may_delay: bool,
 }
 
 impl Ledger {
@@ -34,6 +37,10 @@ impl Ledger {
 
         for &index in &self.non_dormant_indices {
             let fault = &self.faults[index];
+            let is_delay = matches!(self.evidence[index].kind, FaultKind::Delay(_));
+            pending.may_delay |=
+                fault.present && is_delay || !fault.has(FaultStage::Error) && !fault.is_tolerated();
+
             if self.is_design_flaw(index) {
                 pending.has_design_flaw = true;
             } else if fault.harms() {

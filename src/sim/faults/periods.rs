@@ -1,41 +1,11 @@
-//! The periods of errors, failures and damage, and the times of detections. The timeline's lanes
-//! plot them. They are not part of the digest.
+//! A bounded list of periods, each with a description.
 
 use std::rc::Rc;
 
-use crate::requests::{Outcome, RequestLog};
-use crate::{Phrase, Service, Span, StepIndex, Time};
-
-use super::{Ledger, SystemError};
+use crate::{Span, StepIndex, Time};
 
 /// Maximum number of periods of one kind. Beyond it, the two with the shortest gap between them are merged.
 pub const PERIODS_MAX: usize = 256;
-
-/// The periods of a run, by kind.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Observations {
-    /// A new period begins when the description changes in more than its numbers.
-    pub errors: Periods<SystemError>,
-    /// Each period has its first harm.
-    pub failures: Periods<Harm>,
-    /// Each period has its latest description.
-    pub damage: Periods<Phrase>,
-    /// The instants at which a node noticed a problem, with their descriptions.
-    pub detections: Periods<Phrase>,
-    /// The instants at which a node suspected another that could answer, with their descriptions.
-    pub false_alarms: Periods<Phrase>,
-}
-
-/// The first harm of a failure.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Harm {
-    /// How the request ended. It is `None` if the users send no requests.
-    pub outcome: Option<Outcome>,
-    /// The index of the client, in a lab that has individual clients.
-    pub client: Option<usize>,
-    /// The service just afterwards.
-    pub service: Service,
-}
 
 /// Periods that do not overlap, oldest first. Clones share their memory until one of them changes.
 #[derive(Clone, Debug, PartialEq)]
@@ -107,9 +77,9 @@ impl<T> Periods<T> {
         self.details.iter().map(|it| it.count).sum()
     }
 
-    /// Returns the sum of the periods' durations, of which an ongoing one lasts until `now`.
-    pub fn duration(&self, now: Time) -> Span {
-        let whole: u64 = self.iter().map(|it| it.end.unwrap_or(now).since(it.start).us()).sum();
+    /// Returns the sum of the periods' durations. An ongoing one counts until it was last observed.
+    pub fn duration(&self) -> Span {
+        let whole: u64 = self.spans.iter().map(|(start, end)| end.since(*start).us()).sum();
         Span(whole - self.merged_gaps.us())
     }
 
@@ -118,7 +88,7 @@ impl<T> Periods<T> {
         self.details.last().filter(|_| self.is_ongoing).map(|it| &*it.value)
     }
 
-    fn begin(&mut self, now: Time, step: Option<StepIndex>, detail: T) {
+    pub(super) fn begin(&mut self, now: Time, step: Option<StepIndex>, detail: T) {
         self.end(now);
         self.is_ongoing = true;
         let spans = Rc::make_mut(&mut self.spans);
@@ -139,7 +109,7 @@ impl<T> Periods<T> {
     }
 
     #[inline]
-    fn extend(&mut self, now: Time) {
+    pub(super) fn extend(&mut self, now: Time) {
         if self.is_ongoing {
             self.extend_ongoing(now);
         }
@@ -151,74 +121,46 @@ impl<T> Periods<T> {
         Rc::make_mut(&mut self.spans).last_mut().expect("a period is ongoing").1 = now;
     }
 
-    fn end(&mut self, now: Time) {
+    pub(super) fn end(&mut self, now: Time) {
         self.extend(now);
         self.is_ongoing = false;
     }
 
-    fn replace_detail(&mut self, detail: T) {
+    pub(super) fn end_when_last_observed(&mut self) {
+        self.is_ongoing = false;
+    }
+
+    /// Continues the latest period.
+    pub(super) fn resume(&mut self) {
+        self.is_ongoing = !self.spans.is_empty();
+    }
+
+    pub(super) fn replace_detail(&mut self, detail: T) {
         Rc::make_mut(&mut self.details).last_mut().expect("a period is ongoing").value =
             Rc::new(detail);
+    }
+
+    /// Removes the time after `limit` from the periods that pass a test.
+    pub(super) fn cut_back(&mut self, limit: Time, test: impl Fn(&T) -> bool) {
+        for index in (self.spans.partition_point(|(_, end)| *end <= limit)..self.spans.len()).rev()
+        {
+            if self.details[index].count > 1 || !test(&self.details[index].value) {
+                continue;
+            }
+
+            let spans = Rc::make_mut(&mut self.spans);
+            spans[index].1 = limit;
+            if spans[index].0 > limit {
+                spans.remove(index);
+                Rc::make_mut(&mut self.details).remove(index);
+            }
+        }
     }
 
     /// Adds a period without duration.
     pub(super) fn add_instant(&mut self, now: Time, step: StepIndex, detail: T) {
         self.begin(now, Some(step), detail);
         self.is_ongoing = false;
-    }
-}
-
-impl Observations {
-    /// Records whether users are being harmed. `step` is `None` between two steps.
-    pub(super) fn record_failure(
-        &mut self,
-        has_failed: bool,
-        requests: &RequestLog,
-        now: Time,
-        step: Option<StepIndex>,
-    ) {
-        if !has_failed {
-            self.failures.end(now);
-        } else if self.failures.is_ongoing {
-            self.failures.extend(now);
-        } else {
-            let outcome = requests.harm_at_current_time().map(|(_, outcome)| outcome);
-            let client = outcome.and(requests.last_harmed_client());
-            self.failures.begin(now, step, Harm { outcome, client, service: requests.service() });
-        }
-    }
-}
-
-impl Ledger {
-    /// Records the error and the damage after an assessment. `step` is `None` between two steps.
-    #[inline]
-    pub(super) fn record_wrong_state(
-        &mut self,
-        latent_error: Option<Phrase>,
-        damage: Option<&Phrase>,
-        now: Time,
-        step: Option<StepIndex>,
-    ) {
-        let reported = self.error.as_deref().filter(|it| **it != SystemError::NotServed);
-        let latent_error = latent_error.map(SystemError::Described);
-        let error = reported.or(latent_error.as_ref());
-        let error = error.filter(|_| !self.is_starting(now, self.settle));
-
-        let errors = &mut self.observations.errors;
-        match (errors.ongoing(), error) {
-            (_, None) => errors.end(now),
-            (Some(old), Some(new)) if old == new => {}
-            (Some(old), Some(new)) if old.is_like(new) => errors.replace_detail(new.clone()),
-            (_, Some(new)) => errors.begin(now, step, new.clone()),
-        }
-
-        let periods = &mut self.observations.damage;
-        match (periods.ongoing(), damage) {
-            (_, None) => periods.end(now),
-            (Some(old), Some(new)) if old == new => {}
-            (Some(_), Some(new)) => periods.replace_detail(new.clone()),
-            (None, Some(new)) => periods.begin(now, step, new.clone()),
-        }
     }
 }
 

@@ -37,8 +37,8 @@ readings! {
         let (waited, requests) = seen.requests.waited();
         Span(waited.us().checked_div(requests)?)
     },
-    /// The time during which the service was failing.
-    metric time "downtime" => core.ledger.observations.failures.duration(core.now),
+    /// The total time of the failures, each from its first to its last harmed request.
+    metric time "downtime" => core.ledger.observations.downtime(core.now),
     /// The suspicions of a node that could answer.
     metric count "false suspicions" => core.ledger.observations.false_alarms.count(),
     /// The time from the latest fault to its detection.

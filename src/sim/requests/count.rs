@@ -8,9 +8,9 @@ use super::{Audience, Outcome, RequestLog, WINDOW};
 /// How the latest request of a client or item has fared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum UserState {
-    /// [`Service::failing`] counts it.
+    /// [`Service::failing`] counts it, and the failure is not known to be over.
     Failed,
-    /// It has had a request open for a whole [`WINDOW`].
+    /// A fault [holds up](RequestLog::held_up) its request, or that has been open for a whole [`WINDOW`].
     Waiting,
     /// Its latest answer missed the deadline.
     Late,
@@ -56,6 +56,17 @@ impl From<&Service> for UserCount {
 }
 
 impl RequestLog {
+    /// Like [`service`](RequestLog::service), but without the harm of a failure that is known to be over. Pictures show
+    /// this.
+    pub fn present_service(&self) -> Service {
+        let service = self.service();
+        if !self.is_failure_over {
+            return service;
+        }
+
+        Service { failing: 0, total: service.total - service.failing, failed: false, ..service }
+    }
+
     /// Returns the state of each client or item. `is_stopped` has an entry for each client node. Unless every unit has
     /// its own node, the units stop with the last node.
     pub(crate) fn states(&self, now: Time, is_stopped: &[bool]) -> Vec<UserState> {
@@ -67,6 +78,8 @@ impl RequestLog {
                 self.open_requests.iter().filter(|it| it.client == unit && !it.is_unattended);
             if status.is_failing() || self.overdue_requests.iter().any(|it| it.client == unit) {
                 UserState::Failed
+            } else if self.held_up_requests(now).any(|(_, it)| it.client == unit) {
+                UserState::Waiting
             } else if has_own_node && is_stopped[unit] || are_all_stopped(is_stopped) {
                 UserState::Idle
             } else if open.any(|it| now.since(it.sent_at) >= WINDOW) {
@@ -95,7 +108,7 @@ impl RequestLog {
     }
 
     pub(crate) fn count(&self, now: Time, is_stopped: &[bool]) -> UserCount {
-        let mut count = UserCount::from(&self.service());
+        let mut count = UserCount::from(&self.present_service());
         // A late answer ends its user's failure, and so the silence too.
         let late_answer = self.last_harm.filter(|(.., outcome)| *outcome == Outcome::Late);
         let answered_at = self.last_served_at.max(late_answer.map(|(at, ..)| at));
@@ -107,7 +120,9 @@ impl RequestLog {
                 .last_harm
                 .is_some_and(|(at, ..)| self.last_served_at < Some(at) && now.since(at) >= WINDOW);
         match self.audience {
-            Audience::Crowd(_) | Audience::Dependents => count.waiting = self.waiting(now),
+            Audience::Crowd(_) | Audience::Dependents => {
+                count.waiting = self.waiting(now).max(self.held_up(now))
+            }
             Audience::Clients(..) | Audience::Items(..) => {
                 let states = self.states(now, is_stopped);
                 [count.served, count.late, count.waiting, count.idle] =

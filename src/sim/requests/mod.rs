@@ -12,10 +12,15 @@ mod outcome;
 #[cfg(test)]
 mod tests;
 mod verdict;
+mod waiting;
 mod window;
 
 pub use count::{UserCount, UserState};
 pub use outcome::{INTERVALS_MAX, Outcome, OutcomeCounts, RequestHistory};
+pub use waiting::UserSet;
+
+pub(crate) use obstacles::Obstacles;
+pub(crate) use waiting::{HoldUp, Trouble};
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -25,7 +30,7 @@ use crate::spec::Service;
 use crate::time::{Span, Time};
 
 use backlog::Backlog;
-use obstacles::Obstacles;
+use waiting::UsualTime;
 
 /// How long new damage, or a harmed request of a [crowd](Audience::Crowd), counts as an ongoing failure.
 pub const WINDOW: Span = Span::from_secs(1);
@@ -118,6 +123,10 @@ impl Request {
         Request { is_background: true, ..self }
     }
 
+    fn is_obstructed(&self) -> bool {
+        self.obstacles[0].is_some()
+    }
+
     /// Returns the first instant at which an answer is late.
     fn expires_at(&self) -> Time {
         self.sent_at + self.timeout + Span(1)
@@ -169,6 +178,14 @@ pub struct RequestLog {
     last_served_at: Option<Time>,
     /// The shortest time in which a request has been served.
     quickest_answer: Option<Span>,
+    usual_time: Option<UsualTime>,
+    pub(crate) trouble: Trouble,
+    /// See [`RequestLog::set_dependents_waiting`].
+    are_dependents_waiting: Option<bool>,
+    /// The requests that were held up just before the clock reached its present time.
+    pub(crate) earlier_hold_up: Option<HoldUp>,
+    /// Whether a crowd's failure is known to be over, although its last harm is still within the [`WINDOW`].
+    pub(crate) is_failure_over: bool,
     /// The latest state of the service for nodes that depend on it without sending requests.
     dependents_service: Option<Service>,
     next_sample: Time,
@@ -217,6 +234,11 @@ impl RequestLog {
             served_since_harm: 0,
             last_served_at: None,
             quickest_answer: None,
+            usual_time: None,
+            trouble: Trouble::None,
+            are_dependents_waiting: None,
+            earlier_hold_up: None,
+            is_failure_over: false,
             dependents_service: None,
             next_sample: Time::ZERO,
             unrepaired_clients: 0,
@@ -358,6 +380,7 @@ impl RequestLog {
         self.damaged_at = Some(self.now);
         self.last_harm = Some((self.now, self.now, Outcome::Wrong));
         self.last_harmed_unit = None;
+        self.last_harm_obstacles = Obstacles::default();
     }
 
     /// Reports how many clients are still owed a repair, such as a refund. They count as failing even if their other
@@ -395,6 +418,7 @@ impl RequestLog {
 
     /// Advances the clock to `now`, and counts the requests whose deadline has passed.
     pub fn advance(&mut self, now: Time, is_starting: bool) {
+        self.earlier_hold_up = self.hold_up(now);
         if self.is_starting {
             for open in &mut self.open_requests {
                 open.sent_at = now;
@@ -518,7 +542,7 @@ impl RequestLog {
         }
 
         // A late answer was already counted when its deadline passed, and a served part says nothing about its group.
-        let is_obstructed = request.obstacles[0].is_some() && !request.is_part;
+        let is_obstructed = request.is_obstructed() && !request.is_part;
         if outcome != Outcome::Late && (!is_served || is_obstructed) {
             self.fresh_outcomes.push((request.obstacles, !is_served));
         }
@@ -529,6 +553,7 @@ impl RequestLog {
             // During start-up, `sent_at` follows the clock.
             let took = now.since(request.origin);
             self.quickest_answer = Some(self.quickest_answer.map_or(took, |it| it.min(took)));
+            self.learn_usual_time(request);
         } else {
             self.last_harm_obstacles = request.obstacles;
             self.served_since_harm = 0;

@@ -11,10 +11,10 @@ use super::{Request, RequestLog};
 pub(crate) type Obstacles = [Option<FaultId>; 4];
 
 /// A delay is an obstacle if it is this long, or takes a quarter of the request's time limit.
-const OBSTRUCTING_DELAY: Span = Span::from_ms(250);
+pub(super) const OBSTRUCTING_DELAY: Span = Span::from_ms(250);
 
 /// Maximum number of requests that are examined for one obstruction. A batch can have thousands.
-const EXAMINED_MAX: usize = 32;
+pub(super) const EXAMINED_MAX: usize = 32;
 
 impl RequestLog {
     /// Records that `fault` has delayed the requests that began at `origin`.
@@ -40,27 +40,23 @@ impl RequestLog {
         }
     }
 
-    /// Counts the open requests that a fault has held up for a noticeable time. If `has_error` is true, the fault need
-    /// not be known.
-    pub fn held_up(&self, now: Time, has_error: bool) -> u32 {
-        self.held_up_requests(now, has_error).map(|it| it.count as u32).sum()
+    /// Returns whether a request has been open for a noticeable time, whatever the cause.
+    pub(super) fn has_slow_request(&self, now: Time) -> bool {
+        let quickest = self.quickest_answer.unwrap_or(Span::ZERO);
+        let oldest = self.open_requests.iter().find(|it| !it.is_unattended);
+        oldest
+            .map(|it| now.since(it.sent_at))
+            .is_some_and(|age| age >= OBSTRUCTING_DELAY && age > quickest)
     }
 
-    fn held_up_requests(&self, now: Time, has_error: bool) -> impl Iterator<Item = &Request> {
-        // A replicated service answers in its usual time, even if a message to one replica is lost.
-        let usual = self.quickest_answer.unwrap_or(Span::ZERO);
-        self.open_requests.iter().filter(move |request| {
-            let age = now.since(request.sent_at);
-            age >= OBSTRUCTING_DELAY
-                && age > usual
-                && (has_error || request.obstacles[0].is_some())
-                && !request.is_unattended
-        })
+    /// Returns the obstacles of the oldest overdue request, or else of the request that was harmed last.
+    pub(crate) fn harm_obstacles(&self) -> Obstacles {
+        self.overdue_requests.front().map_or(self.last_harm_obstacles, |it| it.obstacles)
     }
 
     /// Returns whether any open request has met a fault, however recently.
     pub(super) fn has_obstructed_request(&self) -> bool {
-        self.open_requests.iter().any(|it| it.obstacles[0].is_some() && !it.is_unattended)
+        self.open_requests.iter().any(|it| it.is_obstructed() && !it.is_unattended)
     }
 
     /// Counts the clients or items that are not failing, but have waited for a noticeable time.

@@ -3,7 +3,7 @@
 use crate::spec::Service;
 use crate::time::{Span, Time};
 
-use super::{Audience, ClientStatus, Outcome, Request, RequestLog, WINDOW};
+use super::{Audience, ClientStatus, Outcome, Request, RequestLog, UserSet, WINDOW};
 
 /// How many requests in a row must be served, and for how long none must be harmed, before a failure is fading.
 const FADING_AFTER: (u64, Span) = (5, Span::from_ms(250));
@@ -27,17 +27,9 @@ impl RequestLog {
 
     /// Returns how many users are waiting: they have had no answer for a whole [`WINDOW`], but their deadline has not
     /// passed. If a crowd has had no outcome in that time, all of its open requests count as soon as one of them
-    /// is [held up](RequestLog::held_up).
+    /// is slow. Conditions use this count. The page also counts those who are [held up](RequestLog::held_up).
     pub fn waiting(&self, now: Time) -> u32 {
         self.waiting_for(WINDOW, now)
-    }
-
-    /// Returns the number of a crowd's open requests, or 0 unless one is [waiting](Self::waiting) or, before a failure,
-    /// [held up](Self::held_up). Counting all of them matches the queues in a lab's picture.
-    pub fn crowd_waiting(&self, now: Time, has_failed: bool, has_error: bool) -> u32 {
-        let is_noticeable =
-            self.waiting(now) > 0 || !has_failed && self.held_up(now, has_error) > 0;
-        if is_noticeable { self.waiting_for(Span::ZERO, now) } else { 0 }
     }
 
     /// Returns the number of users who have had a request open for at least this long.
@@ -51,21 +43,21 @@ impl RequestLog {
                 clients.filter(|(client, it)| !it.is_failing() && waits(*client)).count() as u32
             }
             Audience::Crowd(_) | Audience::Dependents => {
-                let is_silent = self.service().total == 0 && self.held_up(now, true) > 0;
+                let is_silent = self.service().total == 0 && self.has_slow_request(now);
                 open.filter(|it| is_silent || is_old(it)).map(|it| it.count as u32).sum()
             }
         }
     }
 
-    /// Returns whether the service is in use, and no user is failing, [waiting](RequestLog::waiting) or
-    /// [held up](RequestLog::held_up).
-    pub fn serves_everybody(&self, now: Time) -> bool {
+    /// Returns whether the service is in use, and no user is failing or [waiting](RequestLog::waiting) for long.
+    pub fn serves_in_time(&self, now: Time) -> bool {
         let Service { failing, total, .. } = self.service();
-        total > 0
-            && failing == 0
-            && self.history.totals().served() > 0
-            && self.waiting(now) == 0
-            && self.held_up(now, false) == 0
+        total > 0 && failing == 0 && self.history.totals().served() > 0 && self.waiting(now) == 0
+    }
+
+    /// Like [`serves_in_time`](RequestLog::serves_in_time), and no request is [held up](RequestLog::held_up).
+    pub fn serves_everybody(&self, now: Time) -> bool {
+        self.serves_in_time(now) && self.held_up(now) == 0
     }
 
     /// Returns whether a crowd counts as failing only because of earlier requests that are still in its window.
@@ -77,7 +69,7 @@ impl RequestLog {
             && self.damage().is_none()
             && !self.is_backlog_growing()
             && !self.has_obstructed_request()
-            && self.held_up(self.now, true) == 0
+            && !self.has_slow_request(self.now)
             && self.service().failed
     }
 
@@ -267,6 +259,52 @@ impl RequestLog {
     /// Returns the index of the client that was harmed last, in a lab with individual clients.
     pub(crate) fn last_harmed_client(&self) -> Option<usize> {
         if matches!(self.audience, Audience::Clients(..)) { self.last_harmed_unit } else { None }
+    }
+
+    /// Returns the individual clients that are failing.
+    pub(crate) fn failing_users(&self) -> UserSet {
+        if !matches!(self.audience, Audience::Clients(..)) {
+            return UserSet::default();
+        }
+        let failing = self.client_statuses.iter().enumerate().filter(|(_, it)| it.is_failing());
+        failing
+            .map(|(client, _)| client)
+            .chain(self.overdue_requests.iter().map(|it| it.client))
+            .collect()
+    }
+
+    /// Returns whether a user is being harmed at this moment, and not only within the last [`WINDOW`].
+    pub(crate) fn is_harm_lasting(&self) -> bool {
+        let is_failing = match self.audience {
+            Audience::Clients(..) | Audience::Items(..) => self
+                .client_statuses
+                .iter()
+                .chain([&self.latest_status])
+                .any(ClientStatus::is_failing),
+            Audience::Crowd(_) => false,
+            Audience::Dependents => self.dependents_service.as_ref().is_some_and(|it| it.failed),
+        };
+        is_failing || !self.overdue_requests.is_empty() || self.unrepaired_clients > 0
+    }
+
+    /// Returns when a request was last harmed, or damage was last done.
+    pub(crate) fn last_harm_at(&self) -> Option<Time> {
+        self.last_harm.map(|(at, ..)| at)
+    }
+
+    /// Returns the outcome of the latest harm.
+    pub(crate) fn last_harm_outcome(&self) -> Option<Outcome> {
+        self.last_harm.map(|(.., outcome)| outcome)
+    }
+
+    /// Returns whether a request has been served since the last harm, and no open request is at risk. New damage
+    /// counts for its whole window, because a served request says nothing about it.
+    pub(crate) fn serves_again(&self) -> bool {
+        self.last_served_at > self.last_harm_at()
+            && self.damage_window_end().is_none()
+            && !self.is_harm_lasting()
+            && self.hold_up(self.now).is_none()
+            && !self.has_obstructed_request()
     }
 
     /// Returns whether a request sent before `time` is still open, and so could still be harmed.

@@ -23,6 +23,8 @@ impl Key {
 pub enum ClickAction {
     /// Applies an input.
     Do(Input),
+    /// Replays the run with this value of a setting that cannot change during a run.
+    Replay(&'static str, u64),
     /// Selects a node.
     Node(NodeId),
     /// Selects the link between two nodes.

@@ -227,16 +227,20 @@ impl<P: Protocol> World<P> {
     }
 
     /// Like [`fired`](Self::fired), with the reasons and their arguments.
-    pub fn decisions(&self) -> Vec<Decision> {
+    pub fn decisions(&self, audience: crate::Audience) -> Vec<Decision> {
+        let is_anonymous = matches!(audience, crate::Audience::Crowd(_));
         let decision = |rule: P::Rule| Decision {
             rule: rule.into(),
             reason: "",
             arguments: Vec::new(),
             requests: Vec::new(),
+            origin: None,
         };
         let mut decisions: Vec<Decision> = self.fired().map(decision).collect();
         for detail in &self.nodes.effects.details {
             decisions[detail.firing].reason = detail.reason;
+            decisions[detail.firing].origin =
+                Some(detail.origin).filter(|it| is_anonymous && *it != tracing::NO_ORIGIN);
             decisions[detail.firing].arguments.clone_from(&detail.arguments);
         }
         for &(firing, request) in &self.nodes.effects.requests {
@@ -427,6 +431,15 @@ impl<P: Protocol> World<P> {
 
     /// Updates the fault stages from the findings after the last step.
     pub fn assess_last_step(&mut self, findings: Findings<'_>) {
+        // A node's role is known only once it has started.
+        if self.core.last_step.happening == StepKind::Start
+            && let crate::Audience::Clients(_, count) = findings.requests.audience()
+        {
+            let clients: Vec<NodeId> = self.core.clients(&self.nodes).map(|it| it.id).collect();
+            self.core.ledger.observations.user_nodes =
+                if clients.len() == count { clients.into() } else { Default::default() };
+        }
+
         let at = self.core.last_step_position();
         self.core.ledger.assess(findings, at, Some(at.step));
     }
@@ -437,6 +450,11 @@ impl<P: Protocol> World<P> {
         self.core.ledger.assess_between_steps(findings, time, self.core.next_step);
     }
 
+    /// Returns the input that halves a running server's speed or repairs it, if the server has one.
+    pub fn speed_change(&self, id: NodeId) -> Option<crate::SpeedChange> {
+        self.node(id)?.speed_change(id, self.config())
+    }
+
     /// Counts the users as the page does.
     pub fn user_count(&self, requests: &RequestLog) -> crate::UserCount {
         requests.count(self.now(), &self.core.stopped_clients(&self.nodes))
@@ -445,6 +463,15 @@ impl<P: Protocol> World<P> {
     /// Returns the state in which [`user_count`](World::user_count) counts each client or item.
     pub fn user_states(&self, requests: &RequestLog) -> Vec<crate::UserState> {
         requests.states(self.now(), &self.core.stopped_clients(&self.nodes))
+    }
+
+    /// Returns the client nodes whose users [wait](crate::UserState::Waiting), if each user has its own.
+    pub fn waiting_clients(&self, requests: &RequestLog) -> Vec<NodeId> {
+        let users = self.core.ledger.observations.user_nodes.iter().zip(self.user_states(requests));
+        users
+            .filter(|(_, state)| *state == crate::UserState::Waiting)
+            .map(|(node, _)| *node)
+            .collect()
     }
 
     /// Returns the visible state of the world, without the parts that only the lab's spec can supply.

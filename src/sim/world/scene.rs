@@ -6,7 +6,7 @@ use crate::view::{
     DeliveryOutcome, Envelope, Flight, NodeView, Scene, SceneLink, SceneNode, SceneTimer,
 };
 
-use super::core::Core;
+use super::core::{Core, Slot};
 use super::nodes::Nodes;
 
 impl Core {
@@ -42,7 +42,7 @@ impl Core {
             is_concealed: false,
             waiting: self.waiting(nodes),
             fault_inputs: self.ledger.inputs.clone(),
-            observations: self.ledger.observations.clone(),
+            observations: Default::default(),
         }
     }
 
@@ -52,15 +52,20 @@ impl Core {
         down.min_by_key(|slot| slot.down_fault).map(|slot| slot.id)
     }
 
-    /// Returns whether each node that sends the users' requests is down or paused.
-    pub(crate) fn stopped_clients(&self, nodes: &dyn Nodes) -> Vec<bool> {
+    /// Returns the nodes that send the users' requests.
+    pub(crate) fn clients<'a>(&'a self, nodes: &'a dyn Nodes) -> impl Iterator<Item = &'a Slot> {
         let clients =
             self.slots.iter().enumerate().filter(|(index, slot)| match slot.id.letter() {
                 _ if slot.id.is_named() => false,
                 'w' => super::suspicion::is_client(nodes, *index),
                 _ => slot.id.is_client(),
             });
-        clients.map(|(_, slot)| slot.condition != crate::Condition::Up).collect()
+        clients.map(|(_, slot)| slot)
+    }
+
+    /// Returns whether each of the [clients](Core::clients) is down or paused.
+    pub(crate) fn stopped_clients(&self, nodes: &dyn Nodes) -> Vec<bool> {
+        self.clients(nodes).map(|slot| slot.condition != crate::Condition::Up).collect()
     }
 
     /// Returns every message in flight, in the order in which they were sent.

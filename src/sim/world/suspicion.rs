@@ -245,11 +245,19 @@ impl Core {
     }
 
     /// Returns the fault that currently prevents `suspect` from answering the node in `slot`. Of several crashes and
-    /// cuts, that is the oldest, because the later ones changed nothing for this node.
+    /// cuts, that is the oldest, because the later ones changed nothing for this node. A cut towards the suspect counts
+    /// last, because heartbeats do not need that direction.
     fn blocking_fault(&self, slot: usize, suspect: usize) -> Option<FaultId> {
         let cut = |from, to| self.links[self.link_index(from, to)].cut_fault;
-        let total = [self.slots[suspect].down_fault, cut(suspect, slot), cut(slot, suspect)];
-        total.into_iter().flatten().min().or_else(|| self.newest_active_lab_fault(suspect))
+        let towards = cut(slot, suspect);
+        let silencing =
+            [self.slots[suspect].down_fault, cut(suspect, slot)].into_iter().flatten().min();
+        silencing
+            .filter(|it| {
+                towards.is_none_or(|towards| *it < towards) || self.ledger.is_activated(*it)
+            })
+            .or(towards)
+            .or_else(|| self.newest_active_lab_fault(suspect))
     }
 
     /// Returns the latest fault that has lost or delayed a message between two nodes at or after `since`.

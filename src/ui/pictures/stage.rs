@@ -313,6 +313,7 @@ fn position_style(area: &Rect) -> String {
 fn click(action: &ClickAction, event: &MouseEvent, dispatch: &Callback<Msg>) {
     match action {
         ClickAction::Do(input) => dispatch.emit(Edit::ApplyInputs(vec![input.clone()]).into()),
+        ClickAction::Replay(name, value) => dispatch.emit(Edit::ReplayWith(name, *value).into()),
         _ => select_on_click(Selection::of_click(action), event, dispatch),
     }
 }

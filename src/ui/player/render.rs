@@ -148,6 +148,7 @@ impl Player {
                     .collect(),
             };
             let display = self.controller.display(side);
+            view.offers_replays = alone && self.controller.options().offers_setup;
             view.scene = display.scene.clone();
             view.panel_data.presses = display.presses.clone();
 

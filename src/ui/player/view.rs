@@ -57,6 +57,8 @@ pub struct RunView {
     pub diagram_size: (f64, f64),
     /// Whether the stage and the diagram have been measured. Each stays empty until then.
     pub measured: (bool, bool),
+    /// Whether the picture's controls may replay the run with another setting.
+    pub offers_replays: bool,
     pub painter: Shared<Painter>,
     /// The elements of the stage and the diagram, each with its size observer.
     size_observers: [Option<(Element, SizeObserver)>; 2],
@@ -108,6 +110,7 @@ impl RunView {
             stage_size,
             diagram_size: (720.0, 240.0),
             measured: (false, false),
+            offers_replays: false,
             painter: Shared::new(Painter::default()),
             size_observers: [None, None],
         }
@@ -196,7 +199,11 @@ impl RunView {
         next.zoom *= unit / browser::drawing_scale();
 
         // A control that a task forbids must not cover the node beneath it.
-        next.touches.retain(|it| !matches!(&it.action, ClickAction::Do(input) if !permits(input)));
+        next.touches.retain(|it| match &it.action {
+            ClickAction::Do(input) => permits(input),
+            ClickAction::Replay(..) => self.offers_replays,
+            _ => true,
+        });
         self.marks.show(&next.marks);
         match &mut self.picture {
             Some(last) => last.update(next),

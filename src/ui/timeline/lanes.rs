@@ -3,7 +3,7 @@
 use yew::prelude::{AttrValue, Callback, Classes, Html, MouseEvent, classes, html};
 
 use faultline_controller::Shared;
-use faultline_diagrams::lanes::{Bar, fault_rows, place, place_in_rows};
+use faultline_diagrams::lanes::{Bar, Label, fault_rows, place, place_in_rows};
 use faultline_diagrams::timeline::TimeScale;
 use faultline_kit::Lab;
 use faultline_play::analysis::causes::CauseQuestion;
@@ -106,16 +106,21 @@ impl RunLanes {
                 rem(height)
             );
 
+            let lanes = self.lanes();
+            let read = |it: &Entry<'_>| [lanes.description(it), lanes.period(it)];
+            let readings: Vec<_> = bar.readings().iter().map(read).collect();
+            let reading = join_sentences(readings.as_flattened());
             html! {
                 <li
                     key={format!("{} {} {:?}", entry.subject.id(), entry.start.0, (entry.step, bar.row))}
                     class={classes!(entry.end.is_none().then_some("ongoing"))}
+                    title={reading.clone()}
                     data-lane={lane.id()}
                     data-subject={entry.subject.id()}
                     data-step={entry.step.filter(|_| self.name.is_empty()).map(|it| it.to_string())}
                     ~style={style}
                 >
-                    { self.render_bar(bar, &entry) }
+                    { self.render_bar(bar, &entry, &readings, &reading) }
                 </li>
             }
         };
@@ -130,28 +135,25 @@ impl RunLanes {
     }
 
     /// A bar may be too small to point at, so its lane's lamp offers the same, also to the keyboard.
-    fn render_bar(&self, bar: &Bar<'_>, entry: &Entry<'_>) -> Html {
-        let lanes = self.lanes();
+    fn render_bar(
+        &self,
+        bar: &Bar<'_>,
+        entry: &Entry<'_>,
+        readings: &[[String; 2]],
+        reading: &str,
+    ) -> Html {
         let label = html! {
             <>
                 if let Some(stage) = entry.subject.mark() {
                     <span class="sign">{ Icon::for_fault_stage(stage).html() }</span>
                 }
                 if let Subject::Fault(fault) = bar.subject() { { render_fault_number(fault) }{ " " } }
-                if let Some(label) = &bar.label {
-                    <span
-                        class={classes!("words", (label.right > bar.right).then_some("outside"))}
-                        ~style={format!("left:{}", rem(label.left - bar.left))}
-                    >
-                        { &label.text }
-                    </span>
+                for label in &bar.labels {
+                    { render_label(label, bar) }
                 }
             </>
         };
 
-        let description = lanes.description(entry);
-        let period = lanes.period(entry);
-        let reading = join_sentences(&[&description, &period]);
         let name = tr!("{label}: {value}", label = entry.subject.lane().title(), value = reading);
 
         // Voice control needs the visible words in the name.
@@ -159,14 +161,16 @@ impl RunLanes {
             Subject::Fault(fault) => fault.number.map(|it| it.to_string()),
             _ => None,
         };
-        let visible = number.iter().chain(bar.label.as_ref().map(|it| &it.text));
+        let visible = number.iter().chain(bar.labels.iter().map(|it| &it.text));
         let name = visible.fold(name, |name, words| format!("{name} {words}"));
 
         let go = MenuItem::new(Icon::Arrow, tr!("Go to {time}", time = format_clock(entry.start)));
         html! {
             <Menu class="up" button={Classes::new()} name={AttrValue::from(name)} is_tab_stop=false {label}>
-                <p><strong>{ description }</strong></p>
-                <p class="soft">{ period }</p>
+                for [description, period] in readings {
+                    <p><strong>{ description }</strong></p>
+                    <p class="soft">{ period }</p>
+                }
                 { go.into_button(self.seek(entry)) }
                 { self.render_question(entry) }
             </Menu>
@@ -190,7 +194,7 @@ impl RunLanes {
         };
 
         // The question is about the latest failure, so an earlier one needs its own moment.
-        let latest = self.scene.failures.last().map(|(start, _)| *start);
+        let latest = self.scene.observations.failures.spans().last().map(|(start, _)| *start);
         let moment = entry.end.filter(|end| Some(*end) < latest);
         let dispatch = self.dispatch.clone();
         let ask = Callback::from(move |_: MouseEvent| {
@@ -201,4 +205,13 @@ impl RunLanes {
         });
         Some(MenuItem::new(Icon::Question, tr!("What caused this?")).into_button(ask))
     }
+}
+
+fn render_label(label: &Label, bar: &Bar<'_>) -> Html {
+    let class = classes!("words", (label.right > bar.right).then_some("outside"));
+    let mut style = format!("left:{}", rem(label.left - bar.left));
+    if label.is_wrapped {
+        style += &format!(";width:{};white-space:normal", rem(label.right - label.left));
+    }
+    html! { <span {class} ~style={style}>{ &label.text }</span> }
 }

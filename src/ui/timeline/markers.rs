@@ -172,7 +172,8 @@ impl Markers {
             let label = if presses > 1 { format!("{label} +{}", presses - 1) } else { label };
             let fits = (text_metrics::width(&label, 12.0, true) + LABEL_PADDING) * unit <= room;
             let count = (presses > 1).then(|| format!("+{}", (presses - 1).min(99)));
-            let text = if fits { Some(label) } else { count }.filter(|_| !has_bar);
+            let is_outside = !place(shown.time, shown.text).1;
+            let text = if fits { Some(label) } else { count }.filter(|_| !has_bar && !is_outside);
 
             let key = shown
                 .chip_index
@@ -185,8 +186,9 @@ impl Markers {
                 rem(row_height * row as f64),
                 rem(row_height)
             );
+            let class = classes!(has_bar.then_some("handle"), is_outside.then_some("outside"));
             html! {
-                <li {key} class={classes!(has_bar.then_some("handle"))} data-actions={done.join("\n")} ~style={style}>
+                <li {key} {class} data-actions={done.join("\n")} ~style={style}>
                     { self.render_marker(shown, text, is_tab_stop, scale, width) }
                 </li>
             }

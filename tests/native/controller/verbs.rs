@@ -5,7 +5,9 @@ use faultline_controller::{Edit, PlaybackMsg, Selection};
 use faultline_diagrams::ring_picture::any_picture;
 use faultline_kit::scene::SceneExt;
 use faultline_picture::{Layout, Rect, xy, xywh};
-use faultline_sim::{Look, NodeId, Span};
+use faultline_play::explain::walk::{Moments, Source};
+use faultline_sim::stage::ClickAction;
+use faultline_sim::{Look, NodeId, Span, Time};
 
 use super::gestures::open_at_one_second;
 use super::player::Player;
@@ -172,16 +174,73 @@ fn an_outdated_leader_is_told_both_terms() {
 }
 
 #[test]
-fn the_automatic_speed_holds_from_a_crash_to_the_new_leader() {
+fn the_automatic_speed_gives_each_moment_of_an_election_a_second() {
     let mut player = open_at_one_second("/lab/raft?seed=1&clients=0");
     player.act("crash leader");
-    let rhythm = player.session().direct(Span::from_ms(50)).unwrap();
-    let speed = rhythm.speed_at(player.clock());
+    let session = player.session();
+    let rhythm = session.direct(Span::from_ms(50)).unwrap();
+    let mut moments = Moments::default();
+    let moments = moments.up_to(session, session.clock() + Span::from_secs(5));
 
-    while player.session().find("leader").is_none() {
-        assert_eq!(rhythm.speed_at(player.clock()), speed, "{:?}", player.clock());
-        wait(&mut player, 5);
+    let first = moments.iter().find(|it| it.source == Source::Decision).unwrap();
+    assert!(rhythm.on_screen(first.time) <= Span::from_secs(2));
+    for [one, next] in moments.array_windows().filter(|[one, _]| one.time >= first.time) {
+        assert_eq!(rhythm.on_screen(next.time).us() - rhythm.on_screen(one.time).us(), 1_000_000);
     }
+}
+
+#[test]
+fn the_automatic_speed_keeps_a_stream_of_requests_moving() {
+    for fault in ["pause s1", "crash s1", "set rate 200"] {
+        let mut player = open_at_one_second("/lab/shed?seed=1&rate=50");
+        player.act(fault);
+        let rhythm = player.session().direct(Span::from_ms(80)).unwrap();
+        let times = (player.clock().0..rhythm.end().0).step_by(500).map(Time);
+        let slowest = times.filter_map(|it| rhythm.speed_at(it)).min();
+        assert!(slowest >= Some(Span::from_ms(60)), "{fault}: {slowest:?}");
+    }
+}
+
+#[test]
+fn a_server_at_half_speed_is_helped_by_shedding() {
+    let served = |policy: &str| {
+        let settings =
+            "seed=1&arrivals=constant&rate=70&threads=4&work=constant&work_ms=40&late=serve";
+        let mut player = open_at_one_second(&format!("/lab/shed?{settings}&policy={policy}"));
+        let service = Selection::Node(NodeId::new('s', 1));
+        assert_eq!(press(&mut player, service, "Slow"), ["fault s1 slow 40ms"]);
+        wait(&mut player, 8_000);
+        player.session().run().user_count().served
+    };
+
+    // Four threads that take 80 ms serve 50 requests per second.
+    assert!((45..=50).contains(&served("bounded")), "{}", served("bounded"));
+    assert_eq!(served("none"), 0);
+}
+
+#[test]
+fn selecting_a_detector_replays_the_run_with_it() {
+    let mut player =
+        open_at_one_second("/lab/detectors?seed=1&nodes=1&compare=three&detector=timeout");
+    player.act("pause n1");
+    let offered = |player: &Player| {
+        let picture =
+            any_picture(player.session().lab(), &player.session().scene(), Layout::Wide.size());
+        let replays = picture.touches.iter().filter_map(|it| match it.action {
+            ClickAction::Replay(name, value) => {
+                Some((it.words.clone(), Edit::ReplayWith(name, value)))
+            }
+            _ => None,
+        });
+        replays.unzip::<_, _, Vec<_>, Vec<_>>()
+    };
+
+    let (labels, mut edits) = offered(&player);
+    assert_eq!(labels, ["Let “Phi” act", "Let “Ping and ask others” act"]);
+    player.send(edits.remove(0));
+    assert_eq!(player.session().setup().text("detector").unwrap(), "phi-normal");
+    assert_eq!(player.session().inputs().count(), 1);
+    assert_eq!(offered(&player).0, ["Let “Fixed timeout” act", "Let “Ping and ask others” act"]);
 }
 
 #[test]

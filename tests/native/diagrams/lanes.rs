@@ -8,6 +8,7 @@ use faultline_play::explain::faults::Fault;
 use faultline_play::explain::faults::lanes::{Lane, Lanes};
 use faultline_play::explain::press::Presses;
 use faultline_play::story::{Story, StoryProgress};
+use faultline_sim::requests::WINDOW;
 use faultline_sim::{Span, Time};
 use faultline_testkit::effort;
 use faultline_testkit::walk::random_run;
@@ -70,14 +71,15 @@ fn an_overload_is_a_fault_and_a_harmless_rise_is_not() {
 fn lost_writes_stay_visible_after_the_network_heals() {
     let run = "bully job=primary; 2s partition n1 n2 w1 | n3 n4 n5 w2; 8s heal all";
     let damage = periods(&session_at(run, 20_000), "damage");
-    assert!(matches!(damage[..], [(2_000..=9_000, None)]), "{damage:?}");
+    assert!(matches!(damage[..], [(8_000..=9_000, None)]), "{damage:?}");
     assert_eq!(lamps(run, 20_000), []);
+    assert!(periods(&session_at(run, 20_000), "recovered").iter().all(|it| it.0 < damage[0].0));
 
     // While both bars are short, their words compete for the room after the playhead.
-    with_lanes(&session_at(run, 3_000), |lanes| {
+    with_lanes(&session_at(run, 8_500), |lanes| {
         let bars = place(&lanes, TimeScale { from: Time::ZERO, to: Time(20_000_000) }, 1_000.0);
         let labelled =
-            bars.iter().filter(|it| it.subject().lane() == Lane::Failure && it.label.is_some());
+            bars.iter().filter(|it| it.subject().lane() == Lane::Failure && !it.labels.is_empty());
         assert_eq!(labelled.map(|it| it.subject().id()).collect::<Vec<_>>(), ["failure"]);
     });
 }
@@ -136,15 +138,22 @@ fn the_failure_lane_is_the_history_of_the_service_however_the_playhead_arrives()
             if played.clock() == before {
                 break;
             }
-            samples.push((played.clock(), played.service().failed));
+            let is_lit = with_lanes(&played, |lanes| lanes.ongoing(Lane::Failure).is_some());
+            samples.push((played.clock(), (played.service().failed, is_lit)));
         }
 
         let last = played.run().outline().observations;
-        for (time, has_failed) in &samples {
-            let mut failures = last.failures.iter();
-            let is_covered =
-                failures.any(|it| it.start <= *time && it.end.is_none_or(|end| *time < end));
-            assert_eq!(is_covered, *has_failed, "at {time}\n{script}");
+        for (time, (has_failed, is_lit)) in &samples {
+            let bar = last.failures.iter().rfind(|it| it.start <= *time);
+            let is_covered = bar.as_ref().is_some_and(|it| it.end.is_none_or(|end| *time < end));
+            assert!(*has_failed || !is_covered && !is_lit, "at {time}\n{script}");
+
+            // The verdict outlasts a bar only by its window, or while no request has an outcome.
+            if *has_failed && !is_covered {
+                let end = bar.and_then(|it| it.end).expect("a failure has a bar");
+                let is_idle = played.run_at_time(*time).requests().last_served_at() <= Some(end);
+                assert!(time.since(end) <= WINDOW || is_idle, "at {time}\n{script}");
+            }
         }
 
         let time = samples[samples.len() * 2 / 3].0;
@@ -174,9 +183,89 @@ fn merged_failures_are_counted_and_not_shown_as_one_long_failure() {
                 > lanes.scene.failures.len()
         );
 
-        let labels: Vec<_> = failures.iter().flat_map(|it| &it.label).map(|it| &it.text).collect();
+        let labels: Vec<_> = failures.iter().flat_map(|it| &it.labels).map(|it| &it.text).collect();
         assert!(!labels.is_empty() && labels.iter().all(|it| it.contains(" fail")), "{labels:?}");
     });
+}
+
+#[test]
+fn words_are_whole_and_within_their_period_and_a_continuous_error_is_one_bar() {
+    for lab in ["bully", "raft", "breaker", "retry", "shed", "detectors"] {
+        for seed in 1..=effort(2, 10) {
+            let (script, _) = random_run(labs::find(lab).unwrap(), seed, 2);
+            let mut session = Session::play_script(&script).unwrap();
+            session.play_through(Time(9_000_000));
+
+            with_lanes(&session, |lanes| {
+                let scale = TimeScale { from: Time(3_000_000), to: Time(12_000_000) };
+                let x = |time| scale.fraction_at(time).clamp(0.0, 1.0) * 1_000.0;
+                let bars = place(&lanes, scale, 1_000.0);
+                for bar in &bars {
+                    for label in &bar.labels {
+                        let mut subjects = bar.entries.iter().copied().chain([bar.summary()]);
+                        assert!(
+                            subjects.any(|it| lanes.labels(&it).contains(&label.text)),
+                            "{bar:?}"
+                        );
+                        let end = bar.summary().end.map_or(1_000.0, x);
+                        assert!(bar.left <= label.left && label.right <= end, "{bar:?}");
+                    }
+                }
+
+                let errors = bars.iter().filter(|it| it.subject().id() == "error");
+                let periods: Vec<_> = errors.map(Bar::summary).collect();
+                assert!(periods.windows(2).all(|it| it[0].end < Some(it[1].start)), "{periods:?}");
+            });
+        }
+    }
+}
+
+#[test]
+fn an_error_that_changes_its_description_is_one_period() {
+    with_lanes(
+        &session_at("bully seed=1 latency_ms_min=10 latency_ms_max=10; 2s crash n5", 4_000),
+        |lanes| {
+            let bars = place(&lanes, TimeScale { from: Time::ZERO, to: Time(20_000_000) }, 1_000.0);
+            let error = bars.iter().find(|it| it.subject().id() == "error").unwrap();
+            let states: Vec<_> = error
+                .readings()
+                .iter()
+                .map(|it| (lanes.description(it), it.start.0 / 1_000))
+                .collect();
+            assert_eq!(
+                states,
+                [("No leader.".into(), 2_000), ("Not all follow the leader.".into(), 2_436)]
+            );
+            assert!(lanes.period(&error.summary()).starts_with("It lasted"));
+        },
+    );
+}
+
+#[test]
+fn a_present_error_has_words_on_a_phone() {
+    for (run, words, is_wrapped) in [
+        ("shed seed=1; 1s pause s1", "Requests pile up", false),
+        ("breaker seed=1; 1s crash s1", "Calls do not reach the service", true),
+    ] {
+        let session = (4_000..6_000).step_by(250).map(|ms| session_at(run, ms)).find(|session| {
+            with_lanes(session, |it| {
+                it.ongoing(Lane::Error)
+                    .is_some_and(|error| it.description(&error).starts_with(words))
+            })
+        });
+        with_lanes(&session.expect(run), |lanes| {
+            let to = Time(lanes.scene.time.0 * 5 / 3);
+            let bars = place(&lanes, TimeScale { from: Time::ZERO, to }, 280.0);
+            let label = bars
+                .iter()
+                .rfind(|it| it.subject().id() == "error")
+                .unwrap()
+                .labels
+                .last()
+                .unwrap();
+            assert_eq!((label.text.as_str(), label.is_wrapped), (words, is_wrapped), "{run}");
+        });
+    }
 }
 
 #[test]

@@ -161,7 +161,10 @@ fn users_are_served_again_when_a_failure_ends_and_the_count_agrees() {
                 session.play_through(moment.time);
                 let count = session.run().user_count();
                 assert_eq!((count.failed, count.waiting, count.silence), (0, 0, None), "{script}");
-                assert_eq!(session.failures().last().map(|it| it.1), Some(moment.time), "{script}");
+
+                // It is told when the lamp goes dark, or when the last wait ends just after that.
+                let recovery = session.run().outline().observations.latest_recovery();
+                assert_eq!(recovery.map(|it| it.1), Some(moment.time), "{script}");
                 told += 1;
             }
         }

@@ -76,6 +76,8 @@ readings! {
     fact count "gateway-threads" => world.config().gateway_threads,
     /// The calls for which the gateway is waiting.
     fact count "gateway-calls" => world.node(GATEWAY)?.calls.len(),
+    /// The requests that wait for one of the gateway's threads.
+    fact count "gateway-queue" => world.node(GATEWAY)?.pools[0].queue.len(),
     /// The calls that the service has accepted and not yet answered.
     fact count "service-calls" => world.node(SERVICE)?.jobs.len(),
     /// The time that a fault adds to this node's work.

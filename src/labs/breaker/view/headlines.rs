@@ -81,7 +81,13 @@ fn state_claim(world: &PathWorld, requests: &RequestLog, last: Counts) -> Option
         (_, Some(service)) if is_blocked => Some(claim!(blocked_by_hanging, service)),
         (_, Some(service)) if calling > 0 => Some(claim!(hanging, service)),
         _ if is_healthy && has_failed && is_busy_in_vain(world) => Some(claim!(abandoned_calls)),
-        _ if is_blocked && has_failed && world.is_prompt(GATEWAY) => Some(claim!(blocked)),
+        _ if is_blocked && has_failed && world.is_prompt(GATEWAY) => {
+            Some(if gateway.pools[0].queue.is_empty() {
+                claim!(blocked)
+            } else {
+                claim!(queued_at_gateway)
+            })
+        }
         _ if !requests.serves_everybody(world.now()) => None,
         (Some(StateKind::Closed), _) => Some(claim!(closed)),
         (None, _) => Some(claim!(no_breaker)),

@@ -49,6 +49,9 @@ impl Facts {
 
         let (label, tone) = match self.door.returning {
             Some((Look::Rejected, _)) => (tr!("Calls rejected"), Tone::Bad),
+            Some((Look::Served, _)) if self.users.served == 0 && self.door.late_answers > 0 => {
+                (tr!("Answers are late"), Tone::Bad)
+            }
             Some((Look::Served, _)) => (tr!("Answers return"), Tone::Good),
             Some(_) if self.users.served > 0 => (tr!("Some calls fail"), Tone::Bad),
             Some(_) => (tr!("Calls fail"), Tone::Bad),

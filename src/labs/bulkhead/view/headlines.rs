@@ -156,6 +156,17 @@ pub fn waiting_requests(world: &PathWorld) -> [u64; DEPENDENCIES] {
     waiting
 }
 
+/// Returns how many requests for each dependency a fault holds up.
+pub fn held_up_requests(world: &PathWorld, requests: &RequestLog) -> [u64; DEPENDENCIES] {
+    let ids: std::collections::BTreeSet<u64> = requests.held_up_ids(world.now()).collect();
+    let mut held_up = [0; DEPENDENCIES];
+    let jobs = world.node(CLIENT).into_iter().flat_map(|client| client.jobs.values());
+    for job in jobs.filter(|job| ids.contains(&job.key.0)) {
+        held_up[dependency_index(job.class)] += 1;
+    }
+    held_up
+}
+
 /// Iterates over the services of a dependency, starting with the one that the gateway calls.
 pub fn chain(world: &PathWorld, index: usize) -> impl Iterator<Item = NodeId> {
     let first = NodeId::new('s', index as u8 + 1);

@@ -15,9 +15,9 @@ use faultline_sim::{NodeId, RequestLog, Time, World, tr};
 
 use crate::LAB;
 use crate::protocol::config::{DEPENDENCIES, Isolation};
-use crate::protocol::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY, dependency_index};
+use crate::protocol::gate::{Bulkheads, DEPENDENCY_NAMES, GATEWAY};
 use crate::spec::outcomes::RecentOutcomes;
-use headlines::{chain, waiting_requests, was_gateway_unreachable};
+use headlines::{chain, held_up_requests, waiting_requests, was_gateway_unreachable};
 
 type PathWorld = World<PathNode<Bulkheads>>;
 
@@ -78,7 +78,7 @@ impl Facts {
             .filter(|(it, _)| !world.is_cut(it.from, it.to) && world.node(it.to).is_some())
             .count() as u64;
 
-        let is_gateway_behind = everybody.waiting > 0 && !world.is_prompt(GATEWAY);
+        let held_up = held_up_requests(world, requests);
         let door = traffic.passage(world, &[CLIENT, GATEWAY]);
         let dependency = |index: usize| {
             let path: Vec<NodeId> =
@@ -89,14 +89,15 @@ impl Facts {
                     as u64
             };
             let (good, bad) = recent.last_second(world.now(), index);
-            let held_up = if pool.is_stuck() || is_gateway_behind { own(&pool.queued) } else { 0 };
-            let held_up = held_up + if held_up > 0 { own(&pool.running) } else { 0 };
+            // Behind stuck threads, a wait is certain before it is long.
+            let stuck = if pool.is_stuck() { own(&pool.queued) } else { 0 };
+            let stuck = stuck + if stuck > 0 { own(&pool.running) } else { 0 };
 
             let mut users = everybody;
             users.get_answers = carries_calls(world, &path) && carries_answers(world, &path);
             users.served = good.min(everybody.served);
             users.failed = if everybody.failed > 0 { bad } else { 0 };
-            users.waiting = waiting[index].max(held_up);
+            users.waiting = waiting[index].max(held_up[index]).max(stuck);
 
             let calls = traffic.passage(world, &path[..3]);
             let work = Pool::of(world, path[2], 0, DOTS_MAX);
@@ -129,14 +130,7 @@ impl Facts {
             }
         };
 
-        let mut dependencies: [Dependency; DEPENDENCIES] = std::array::from_fn(dependency);
-        // The log notices a wait sooner than the rules above.
-        if everybody.waiting > 0
-            && dependencies.iter().all(|it| it.users.failed + it.users.waiting == 0)
-            && let Some(oldest) = world.node(CLIENT).and_then(|it| it.jobs.values().next())
-        {
-            dependencies[dependency_index(oldest.class)].users.waiting = 1;
-        }
+        let dependencies: [Dependency; DEPENDENCIES] = std::array::from_fn(dependency);
 
         let gateway = Server::of(world, &LAB, GATEWAY);
         let was_unreachable = was_gateway_unreachable(world)

@@ -15,7 +15,7 @@ params! {
     /// Settings shared by all nodes of a run.
     pub struct Config {
         /// The number of nodes, n1 upward. The node with the highest id should lead.
-        nodes: u8 = Param::of("nodes", "Nodes", "", (3, 9), 5);
+        nodes: u8 = Param::of("nodes", "Nodes", "", (2, 9), 5);
         /// The time between two heartbeats of the leader.
         heartbeat: Span =
             Param::of("heartbeat_ms", "Heartbeat interval", "ms", (10, 10_000), 100).live();

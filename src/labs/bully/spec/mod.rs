@@ -355,7 +355,10 @@ impl<P: ElectionParticipant> Spec<P> for BullySpec {
     }
 
     fn claims(&self, world: &World<P>, _: &RequestLog) -> Vec<Claim> {
-        headlines::claim(world).into_iter().collect()
+        headlines::claim(world)
+            .into_iter()
+            .chain(headlines::lost_writes(&self.job_monitor, world))
+            .collect()
     }
 }
 

@@ -1,5 +1,6 @@
 //! Chooses the lab's headlines. Their words and conditions are in `headlines.txt`.
 
+use faultline_kit::jobs::{JobMonitor, sole_leader};
 use faultline_sim::{Claim, Condition, NodeId, Time, World, claim};
 
 use crate::spec::elections::has_no_election_activity;
@@ -15,6 +16,18 @@ pub fn claim<P: ElectionParticipant>(world: &World<P>) -> Option<Claim> {
         [leader] => leader_claim(world, leader),
         _ => Some(claim!(split_brain, leaders)),
     }
+}
+
+/// Says whose writes the leader lacks.
+pub fn lost_writes<P: ElectionParticipant>(
+    monitor: &JobMonitor,
+    world: &World<P>,
+) -> Option<Claim> {
+    let leader = sole_leader(world)?;
+    let count = monitor.lost_writes(world);
+    (count > 0).then(|| {
+        claim!(writes_lost, leader, count, acceptors = monitor.acceptors_of_lost_writes(world))
+    })
 }
 
 fn leader_claim<P: ElectionParticipant>(world: &World<P>, leader: NodeId) -> Option<Claim> {

@@ -15,6 +15,8 @@ pub struct JobFacts {
     job: Job,
     /// The number of wrong results. It is unknown for writes and tasks while there is no leader to compare with.
     pub damage: Option<u64>,
+    /// The number of writes that are lost if the highest of several leaders prevails.
+    at_risk: u64,
     pub users: Vec<User>,
 }
 
@@ -28,6 +30,7 @@ pub struct User {
     pub sign: Option<Sign>,
     /// Whether a client has lost writes or cannot use the storage. The leader may still serve it.
     pub has_setback: bool,
+    is_waiting: bool,
 }
 
 impl JobFacts {
@@ -44,7 +47,9 @@ impl JobFacts {
             Job::Tasks => monitor.duplicated_or_lost_tasks(world),
             Job::Config => monitor.non_monotonic_reads,
         };
+        let at_risk = monitor.writes_at_risk(world);
         let states = world.user_states(requests);
+        let waiting = world.waiting_clients(requests);
         let user = |&id: &NodeId| {
             let node =
                 if world.condition(id) == Some(Condition::Up) { world.node(id) } else { None };
@@ -52,7 +57,7 @@ impl JobFacts {
             let has_lost_writes = |it: &JobClient| {
                 let mut accepted = (1..=it.newest).rev().take(it.done as usize);
                 job == Job::Primary
-                    && damage > 0
+                    && damage + at_risk > 0
                     && leader
                         .is_some_and(|(_, state)| accepted.any(|number| !state.has_row(id, number)))
             };
@@ -65,7 +70,7 @@ impl JobFacts {
 
             let setback = client.and_then(|it| {
                 if has_lost_writes(it) {
-                    Some(tr!("lost writes"))
+                    Some(if at_risk > 0 { tr!("writes at risk") } else { tr!("lost writes") })
                 } else {
                     lacks_storage.then_some(tr!("no storage"))
                 }
@@ -93,12 +98,13 @@ impl JobFacts {
                 note,
                 sign,
                 has_setback: setback.is_some(),
+                is_waiting: waiting.contains(&id),
             }
         };
 
         let users = world.roster().ids().iter().filter(|id| !id.is_member()).map(user).collect();
         let is_known = leader.is_some() || matches!(job, Job::Lock | Job::Config);
-        Some(JobFacts { job, damage: is_known.then_some(damage), users })
+        Some(JobFacts { job, damage: is_known.then_some(damage), at_risk, users })
     }
 
     pub fn table(&self) -> impl Iterator<Item = (String, String)> {
@@ -154,13 +160,21 @@ impl JobFacts {
     pub fn draw_damage(&self, sheet: &mut Sheet) {
         let Some(count) = self.damage else { return };
         let text = match self.job {
+            Job::Primary if self.at_risk > 0 => {
+                tr!("Accepted writes at risk: {count}", count = self.at_risk)
+            }
             Job::Primary => tr!("Accepted writes lost: {count}"),
             Job::Lock => tr!("Stale writes accepted: {count}"),
             Job::Tasks => tr!("Tasks done twice or never: {count}"),
             Job::Config => tr!("Reads that went back: {count}"),
         };
 
-        let text = boxes::heading(text, if count > 0 { Tone::Bad } else { Tone::Quiet });
+        let tone = match (self.at_risk, count) {
+            (1.., _) => Tone::Doubt,
+            (0, 1..) => Tone::Bad,
+            (0, 0) => Tone::Quiet,
+        };
+        let text = boxes::heading(text, tone);
         let head = sheet.area().inset(8.0);
         let width = (sheet.width_of(&text) + sheet.gap()).min(head.width());
         let line = Rect { bottom: head.top + sheet.pick(36.0, 22.0, 22.0), ..head };
@@ -183,6 +197,7 @@ fn describe_client(job: Job, client: &JobClient, state: UserState) -> (String, O
     let held =
         view.fields.iter().find(|it| matches!(it.name, "token" | "task")).map(|it| &it.value);
     let note = match (job, held) {
+        _ if state == UserState::Waiting => tr!("waits for {peer}", peer = client.leader()),
         _ if is_waiting => tr!("asks {server}", server = client.leader()),
         (Job::Lock, Some(Value::Number(token))) => tr!("token {token}"),
         (Job::Tasks, Some(Value::Number(task))) => tr!("has task {task}"),
@@ -260,7 +275,7 @@ impl User {
         let is_bad = self.sign == Some(Sign::Wrong) || sheet.condition(self.id) != Condition::Up;
         let tone = if is_bad {
             Tone::Bad
-        } else if self.has_setback {
+        } else if self.has_setback || self.is_waiting {
             Tone::Doubt
         } else {
             Tone::Quiet

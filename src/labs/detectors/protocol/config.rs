@@ -17,6 +17,7 @@ choices! {
         All,
         None,
         Timeout,
+        Three,
     }
 }
 
@@ -25,7 +26,7 @@ params! {
     pub struct Config {
         /// Number of monitored nodes, named n1, n2 and so on.
         nodes: u8 = Param::of("nodes", "Nodes", "", (1, 9), 4);
-        /// The detector whose suspicions appear in the log and are checked. The others judge the same
+        /// The detector that acts: users lose a node that it suspects. The others judge the same
         /// heartbeats and are only counted.
         kind: DetectorKind = Param::words("detector", "Selected detector", DETECTOR_NAMES, 3);
         /// From 1 (fast) to 8 (slow). For the loop: the number of late ticks. For a timeout or a margin: each
@@ -56,7 +57,10 @@ impl Config {
 
     /// Returns the selected detector and those that it is compared with, in the order of the picture's rows.
     pub fn compared_detectors(&self) -> impl Iterator<Item = DetectorKind> {
-        DetectorKind::ALL.into_iter().filter(|kind| match self.comparison {
+        let fixed = [DetectorKind::Timeout, DetectorKind::Probe];
+        let third = if fixed.contains(&self.kind) { DetectorKind::PhiNormal } else { self.kind };
+        DetectorKind::ALL.into_iter().filter(move |kind| match self.comparison {
+            Comparison::Three => fixed.contains(kind) || *kind == third,
             Comparison::All => true,
             Comparison::None => *kind == self.kind,
             Comparison::Timeout => [self.kind, DetectorKind::Timeout].contains(kind),

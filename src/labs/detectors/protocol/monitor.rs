@@ -47,8 +47,6 @@ pub struct MonitoredNode {
 /// A detector that is the first or the last of the compared ones to suspect a node.
 #[derive(Clone, Copy)]
 enum Rank {
-    /// It is compared with no other.
-    Only,
     First(DetectorKind),
     Last(DetectorKind),
 }
@@ -59,12 +57,12 @@ impl MonitoredNode {
         let kinds = |set: InstanceSet| {
             config.compared_detectors().filter(move |it| set.contains(*it, config.setting_index()))
         };
-        let detector = kinds(new).next()?;
+        let detector = kinds(new).min_by_key(|it| *it != config.kind)?;
 
         let suspecting = kinds(self.ensemble.suspecting_instances()).count();
         let compared = config.compared_detectors().count();
         if compared == 1 {
-            Some(Rank::Only)
+            None
         } else if suspecting == kinds(new).count() {
             Some(Rank::First(detector))
         } else if suspecting == compared {
@@ -364,37 +362,33 @@ impl Monitor {
             let own = new.contains(kind, setting);
             let others = new.count() - u32::from(own);
 
-            // The rule that fires last names the first or the last detector.
+            // The walk names the detector that acts, and of the others only the first and the last.
             let rank = self.monitored[index].rank_of(new, cx.config());
             let silence = self.monitored[index].ensemble.silence(cx.now());
-            if rank.is_some() {
+            if own || rank.is_some() {
                 self.reported_node.get_or_insert(node);
             }
 
             if own {
                 cx.suspect(node);
+                let detector = cx.config().name(kind);
                 match rank {
-                    Some(Rank::Only) => {
-                        fire!(cx, Suspect::Only, node, silence, detector = cx.config().name(kind))
+                    Some(Rank::First(_)) => fire!(cx, Suspect::First, node, silence, detector),
+                    Some(Rank::Last(it)) => {
+                        fire!(
+                            cx,
+                            Suspect::Last,
+                            node,
+                            silence,
+                            detector,
+                            explanation = it.why_patient()
+                        )
                     }
-                    Some(Rank::First(it)) if others == 0 => {
-                        fire!(cx, Suspect::First, node, silence, detector = cx.config().name(it))
-                    }
-                    Some(Rank::Last(it)) if others == 0 => fire!(
-                        cx,
-                        Suspect::Last,
-                        node,
-                        silence,
-                        detector = cx.config().name(it),
-                        explanation = it.why_patient()
-                    ),
-                    Some(_) | None => {
-                        fire!(cx, Suspect::Timeout, node, detector = kind.script_name())
-                    }
+                    None => fire!(cx, Suspect::Only, node, silence, detector),
                 }
             }
             if others > 0 {
-                match rank {
+                match rank.filter(|_| !own) {
                     Some(Rank::First(it)) => {
                         fire!(
                             cx,
@@ -412,7 +406,7 @@ impl Monitor {
                         detector = cx.config().name(it),
                         explanation = it.why_patient()
                     ),
-                    Some(Rank::Only) | None => fire!(cx, OthersSuspect, others, node),
+                    None => fire!(cx, OthersSuspect, others, node),
                 }
             }
         }

@@ -73,7 +73,8 @@ pub struct DetectorScore {
     /// Number of suspicions of reachable nodes.
     pub false_alarms: u64,
     pub last_false_alarm_at: Option<Time>,
-    has_suspected_slow_node: bool,
+    /// Number of suspicions of nodes that were alive, but paused, cut off or too slow.
+    silent_alarms: u64,
     /// For each node, the last time at which it was suspected without having crashed. Following Chandra and Toueg, a
     /// paused or disconnected node does not count as crashed.
     pub last_wrong_suspicion_times: [Option<Time>; NODES_MAX],
@@ -181,6 +182,13 @@ impl Spec<Node> for DetectorsSpec {
         })
     }
 
+    /// The specification allows the suspicion of a silent node, so the ledger has no error. The belief is still wrong.
+    fn latent_error(&self, world: &World<Node>) -> Option<Phrase> {
+        let is_alive = |node: &&NodeId| world.condition(**node) == Some(Condition::Paused);
+        let node = *self.last_suspects.iter().find(is_alive)?;
+        Some(phrase!("{node} is suspected: it is alive, but silent"))
+    }
+
     fn service(&self, world: &World<Node>) -> Service {
         let service = self.opinions.service(world);
         // Stopping the monitor does not bring back a suspected node that is still out of reach.
@@ -267,11 +275,7 @@ impl DetectorsSpec {
                 name: world.config().english_name(kind),
                 false_alarms,
                 last_false_alarm_at: score.last_false_alarm_at,
-                has_suspected_slow_node: score.has_suspected_slow_node,
-                has_suspected_live_node: score
-                    .last_wrong_suspicion_times
-                    .iter()
-                    .any(Option::is_some),
+                silent_alarms: score.silent_alarms,
                 mean_detection_time,
                 hears_indirectly: kind == DetectorKind::Probe && silent.iter().any(is_reached),
             }
@@ -361,6 +365,7 @@ impl DetectorsSpec {
                 let score = &mut self.scores[instance];
                 if is_alive {
                     score.last_wrong_suspicion_times[usize::from(node.number()) - 1] = Some(now);
+                    score.silent_alarms += u64::from(kind != AlarmKind::False);
                 }
 
                 match kind {
@@ -373,7 +378,7 @@ impl DetectorsSpec {
                         score.total_detection_time += took;
                         score.longest_detection_time = score.longest_detection_time.max(took);
                     }
-                    AlarmKind::Stall => score.has_suspected_slow_node |= !world.is_prompt(*node),
+                    AlarmKind::Stall => {}
                     AlarmKind::False => {
                         score.false_alarms += 1;
                         score.last_false_alarm_at = Some(now);

@@ -139,11 +139,19 @@ fn the_compared_detectors_do_not_change_the_run() {
 }
 
 #[test]
-fn suspecting_a_slow_node_is_explained_while_another_node_is_shown() {
-    let is_explained =
-        |lines| after(lines).subject::<Facts>().results.iter().any(|it| it.has_suspected_slow_node);
-    assert!(is_explained("2s slow n1 200ms; 3s pause n4; 6s stop"));
-    assert!(!is_explained("3s pause n4; 6s stop"));
+fn suspicions_of_living_nodes_are_counted_apart_from_false_alarms() {
+    let counts = |lines| {
+        let drawn = after(lines);
+        drawn
+            .subject::<Facts>()
+            .results
+            .iter()
+            .map(|it| (it.silent_alarms, it.false_alarms))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(counts("1s pause n4; 3s stop"), [(1, 0); 7]);
+    assert_eq!(counts("1s crash n4; 3s stop"), [(0, 0); 7]);
+    assert!(counts("2s slow n1 200ms; 3s pause n4; 6s stop").iter().any(|it| it.0 > 1));
 }
 
 #[test]

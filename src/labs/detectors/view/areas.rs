@@ -121,6 +121,11 @@ impl Areas {
         self.row_count <= FEW_ROWS
     }
 
+    /// Returns whether a row has room for a note below its bar, and no other text goes there.
+    pub fn has_room_below_rows(&self) -> bool {
+        self.row_count == FEW_ROWS + 1
+    }
+
     /// Returns the area of the bars of the present silence.
     pub fn bars(&self) -> Rect {
         Rect { left: self.current.left, right: self.current.right + 6.0, ..self.rows }

@@ -9,7 +9,7 @@ use faultline_sim::view::DeliveryOutcome;
 use faultline_sim::{tr, trn};
 
 use super::areas::Areas;
-use super::{Facts, Watched, milliseconds};
+use super::{DetectorResult, Facts, Watched, milliseconds};
 use crate::LAB;
 use crate::protocol::ensemble::DetectorKind;
 use crate::protocol::node::MONITOR;
@@ -131,7 +131,12 @@ pub fn draw_monitor(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
             sheet.write(head.after(title, sheet.gap()), Place::Left, &[boxes::note(state, tone)]);
         }
 
-        for row in (0..facts.results.len()).map(|index| areas.row(index)) {
+        for (index, result) in facts.results.iter().enumerate() {
+            let row = areas.row(index);
+            if facts.is_marked(result) {
+                let mark = Rect { left: row.left - 8.0, right: row.left - 4.0, ..row };
+                sheet.rect(mark, 2.0, fill(Paint::Seen));
+            }
             sheet.path(&[row.at(0.0, 0.0), row.at(1.0, 0.0)], stroke(Paint::Wire, 0.7));
         }
     });
@@ -169,12 +174,20 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
         &[boxes::label(heading, Tone::Plain)],
     );
 
+    let mut beside_acting = None;
     for (index, result) in facts.results.iter().enumerate() {
         let [line, _] = areas.lines(sheet, index);
         let count = result.false_alarms;
-        sheet.write(line, Place::Left, &[boxes::label(translate(result.name), Tone::Plain)]);
+        let name = draw_name(sheet, facts, result, line);
+        if facts.is_marked(result) {
+            beside_acting = Some(line.after(name, sheet.gap()));
+        }
 
-        let tone = if count > 0 { Tone::Bad } else { Tone::Good };
+        let tone = match (count, result.silent_alarms) {
+            (1.., _) => Tone::Bad,
+            (0, 1..) => Tone::Doubt,
+            (0, 0) => Tone::Good,
+        };
         let number = Rect { right: left + sheet.pick(24.0, 54.0, 64.0), ..line };
         sheet.write(number, Place::Right, &[boxes::title(count, tone)]);
 
@@ -184,13 +197,11 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                 // The stronger words need a working monitor, and a detector that has done worse.
                 let stands_out = facts.monitor == NodeState::Works
                     && facts.results.iter().any(|it| it.false_alarms > 0);
-                let (note, tone) =
-                    match (result.has_suspected_slow_node, result.has_suspected_live_node) {
-                        (true, _) => (tr!("Excludes lag and outages"), Tone::Quiet),
-                        (_, true) => (tr!("Outages do not count"), Tone::Quiet),
-                        _ if stands_out => (tr!("Never fooled"), tone),
-                        _ => (tr!("false alarms" => "None"), tone),
-                    };
+                let note = match result.silent_alarms {
+                    0 if stands_out => tr!("Never fooled").into(),
+                    0 => tr!("false alarms" => "None").into(),
+                    count => tr!("Alive, but silent: {count}"),
+                };
 
                 sheet.write(
                     Rect { right: areas.monitor.right, ..line }.after(number, sheet.gap()),
@@ -198,11 +209,39 @@ pub fn draw_detectors(sheet: &mut Sheet, facts: &Facts, areas: &Areas) {
                     &[boxes::note(note, tone)],
                 );
             }
+            (0, false) if result.silent_alarms > 0 && areas.has_room_below_rows() => {
+                let note = tr!("Alive, but silent: {count}", count = result.silent_alarms);
+                let place = Rect { top: areas.lane(sheet, index).bottom + 6.0, ..areas.row(index) };
+                sheet.write(place, Place::TopRight, &[boxes::note(note, tone)]);
+            }
             (0, false) => {}
             (_, true) => draw_crosses(sheet, end.moved(22.0, 0.0), count),
             (_, false) => sheet.sign(end.moved(12.0, 0.0), 14.0, Sign::Wrong),
         }
     }
+
+    // In the compact layout, a long name leaves no room for the word, and the coloured mark remains.
+    let right = sheet.pick(areas.earlier.left, 166.0, left);
+    let note =
+        boxes::note(tr!("marks the detector whose suspicions affect users" => "acts"), Tone::Seen);
+    if let Some(area) = beside_acting.filter(|it| it.left + sheet.width_of(&note) < right) {
+        sheet.write(area, Place::Left, &[note]);
+    }
+}
+
+/// Draws a detector's name, and returns its place. A click on one that does not act replays the run with it.
+fn draw_name(sheet: &mut Sheet, facts: &Facts, result: &DetectorResult, line: Rect) -> Rect {
+    let name = translate(result.name);
+    let tone = if facts.is_marked(result) { Tone::Seen } else { Tone::Plain };
+    let words = sheet.write(line, Place::Left, &[boxes::label(name, tone)]);
+
+    if result.kind != facts.acting {
+        let index = result.kind as u64;
+        let area = Rect { left: line.left - 6.0, right: words.right + 12.0, ..line };
+        let label = tr!("Let “{name}” act");
+        sheet.control(Key("acting", index), area, ClickAction::Replay("detector", index), &label);
+    }
+    words
 }
 
 fn draw_crosses(sheet: &mut Sheet, first: Point, count: u64) {

@@ -12,9 +12,6 @@ use crate::spec::{detector_suspects, silent_nodes, suspecting_detector_count};
 /// How long the headline mentions a false alarm.
 const FALSE_ALARM_DISPLAY_TIME: Span = Span::from_secs(10);
 
-/// Number of false alarms that matter more than a node that is really silent.
-const NOTABLE_FALSE_ALARMS: u64 = 5;
-
 /// Returns the candidates, given the results of the compared detectors.
 pub fn claims(
     world: &World<Node>,
@@ -51,9 +48,6 @@ pub fn claims(
             && !detector_suspects(world, DetectorKind::Probe, world.config().setting_index(), node)
     };
 
-    // Beside a paused or cut-off node, they would seem to mean the present suspicion.
-    let are_notable =
-        alarms >= NOTABLE_FALSE_ALARMS && silent.iter().all(|it| world.node(*it).is_none());
     match least_suspected {
         // The slowdown would seem to be the reason why no heartbeats arrive.
         Some((_, node)) if is_up(node) && !world.is_prompt(node) => {
@@ -81,15 +75,7 @@ pub fn claims(
             };
             vec![claim!(detected, nodes = silent), claim]
         }
-        Some(_) => {
-            // The detector that was fastest by chance may have raised no false alarm, although others have.
-            let mistakes = tradeoff(&results)
-                .or_else(|| has_recent_alarm.then(|| claim!(false_alarm, alarms)));
-            [claim!(detected, nodes = silent)]
-                .into_iter()
-                .chain(mistakes.filter(|_| are_notable))
-                .collect()
-        }
+        Some(_) => vec![claim!(detected, nodes = silent)],
         // The picture would show a slow node, and suspecting that is no false alarm.
         None if has_recent_alarm && nodes.iter().all(|it| world.is_prompt(*it)) => {
             [claim!(false_alarm, alarms)].into_iter().chain(tradeoff(&results)).collect()

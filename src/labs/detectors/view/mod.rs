@@ -34,10 +34,8 @@ pub struct DetectorResult {
     pub name: &'static str,
     pub false_alarms: u64,
     pub last_false_alarm_at: Option<Time>,
-    /// Whether it has suspected a node that was too slow to respond, which is not a false alarm.
-    pub has_suspected_slow_node: bool,
-    /// Whether it has suspected any node that had not crashed.
-    pub has_suspected_live_node: bool,
+    /// Number of its suspicions of nodes that were alive, but silent. They do not count as false alarms.
+    pub silent_alarms: u64,
     /// Mean detection time, or `None` before the first timed detection.
     pub mean_detection_time: Option<Span>,
     /// Whether the detector trusts a node whose link to the monitor is cut, because other nodes still reach it.
@@ -48,6 +46,8 @@ pub struct DetectorResult {
 pub struct Facts {
     /// The compared detectors, in a fixed order.
     pub results: Vec<DetectorResult>,
+    /// The detector whose suspicions affect users.
+    acting: DetectorKind,
     pub nodes: Vec<Watched>,
     /// The node whose trace is shown unless another is selected.
     pub featured: NodeId,
@@ -115,6 +115,7 @@ impl Facts {
 
         Facts {
             results,
+            acting: config.kind,
             nodes: traces.iter().map(watched).collect(),
             featured: reported.unwrap_or_else(|| featured_node(world, traces)),
             monitor,
@@ -123,6 +124,11 @@ impl Facts {
             ordinary_gap: config.interval + config.jitter + config.network.latency.1,
             service,
         }
+    }
+
+    /// Returns whether a detector is the one that acts, among several.
+    fn is_marked(&self, result: &DetectorResult) -> bool {
+        result.kind == self.acting && self.results.len() > 1
     }
 
     fn is_only_node(&self) -> bool {
@@ -228,7 +234,8 @@ impl Subject for Facts {
                 Some(time) => tr!("False alarms: {count}. Mean time from fault to alarm: {time}"),
                 None => tr!("False alarms: {count}"),
             };
-            (translate(it.name).into(), text)
+            let name = translate(it.name);
+            (if self.is_marked(it) { tr!("{name}, which acts") } else { name.into() }, text)
         };
 
         self.nodes.iter().map(node).chain(self.results.iter().map(detector)).collect()

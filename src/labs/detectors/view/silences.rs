@@ -171,7 +171,7 @@ impl<'a> Window<'a> {
             _ if head_start.is_some() => {
                 tr!("Already silent {lead} earlier", lead = brief(head_start.unwrap_or(Span::ZERO)))
             }
-            _ if self.excuses_suspicions() => tr!("It cannot serve, so an alarm is right").into(),
+            _ if self.is_alive_but_silent() => tr!("Alive, but silent").into(),
             _ if self.follows_lost_heartbeats() => tr!("At first, the silence is the same").into(),
             // The length would include unread heartbeats, or the time since a repair.
             Paint::Special if self.silence.is_monitor_late => String::new(),
@@ -204,7 +204,7 @@ impl<'a> Window<'a> {
     }
 
     /// Returns whether the node is silent without having crashed, and no suspicion of it counted as a false alarm.
-    fn excuses_suspicions(&self) -> bool {
+    fn is_alive_but_silent(&self) -> bool {
         let is_false = |kind| {
             matches!(self.silence.alarm(kind, self.facts.setting), Some((_, AlarmKind::False)))
         };

@@ -93,7 +93,7 @@ fn the_users_agree_with_the_served_count() {
     moments::assert_counts_agree(&crate::LAB, &["{failed} failed"]);
     // The number of servers in use has the same form as this one.
     moments::assert_always(&crate::LAB, |drawn, count| {
-        let served = count.total().saturating_sub(count.waiting + drawn.scene.service.failing);
+        let served = count.served;
         count.total() == 0 || drawn.texts().any(|it| it == format!("{served} of {}", count.total()))
     });
 }

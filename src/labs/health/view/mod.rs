@@ -86,7 +86,7 @@ impl Traffic {
     pub fn new(world: &World<Node>, requests: &RequestLog, offered: u64, errors: u64) -> Traffic {
         // The window includes both of its ends, so it can count one request too many.
         let offered = offered.min(1_000_000_u64.div_ceil(world.config().request.us()));
-        let service = requests.service();
+        let service = requests.present_service();
         let users = Users::of(world, requests, true);
         let silence = Span(4 * world.config().request.us()).max(Span::from_ms(250));
         let is_serving =

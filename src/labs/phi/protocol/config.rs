@@ -30,7 +30,7 @@ params! {
         deviation_min: Span =
             Param::of("deviation_ms_min", "Minimum deviation", "ms", (1, 1_000), 10).live();
         /// Extra time for pauses such as a garbage collection. It is added to the mean interval.
-        pause: Span = Param::of("pause_ms", "Acceptable pause", "ms", (0, 10_000), 0).live();
+        pause: Span = Param::of("pause_ms", "Acceptable pause", "ms", (0, 60_000), 0).live();
         /// The interval that the monitor assumes until it has measured one.
         estimate: Span = Param::of("estimate_ms", "Initial estimate", "ms", (4, 10_000), 100);
         /// Longer intervals are treated as outages and not recorded.
@@ -89,11 +89,17 @@ impl Config {
     /// Returns a warning if the initial estimate or the longest recorded interval is shorter than the heartbeat
     /// interval. Either setting makes the monitor suspect healthy nodes.
     pub fn warning(&self) -> Option<Phrase> {
-        let Config { interval, estimate, longest, .. } = *self;
+        let Config { interval, estimate, longest, fixed, .. } = *self;
         if estimate < interval {
             return Some(phrase!(
                 "the initial estimate of {estimate} is below the interval of {interval}, so heartbeats are \
                  expected too early"
+            ));
+        }
+
+        if fixed < interval && interval <= longest {
+            return Some(phrase!(
+                "the fixed timeout of {fixed} is below the interval of {interval}, so it expires before every heartbeat"
             ));
         }
 

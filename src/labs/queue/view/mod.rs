@@ -183,7 +183,7 @@ impl Pipeline {
         let config = world.config();
         let shop = disk(world, SHOP);
         let queue = &disk(world, QUEUE).queue;
-        let victim = victim(&spec.orders, now, log.service().failed).copied();
+        let victim = victim(&spec.orders, now, log.present_service().failed).copied();
         let unpublished = unpublished(world);
         let mut rows = rows(&spec.orders.all, victim);
 

@@ -106,7 +106,7 @@ impl Pipeline {
                 start += share;
             }
 
-            if self.victim.is_none() && sheet.scene().service.failed {
+            if self.victim.is_none() && sheet.scene().observations.failures.ongoing().is_some() {
                 sheet.badge(area, Sign::Wrong);
             }
         });

@@ -21,6 +21,8 @@ pub(super) struct Leadership {
     pub(super) time_without_quorum: Stopwatch,
     /// Time since the first election in which no leader could exchange messages with a majority.
     pub(super) leaderless_time: Stopwatch,
+    /// Whether a leader can exchange messages with a majority.
+    pub(super) is_led: bool,
 }
 
 impl Leadership {
@@ -61,6 +63,7 @@ impl RaftSpec {
     pub(super) fn update_leaderless_time(&mut self, world: &World<Node>) {
         let mut leaders = live_servers(world).filter(|(_, it)| it.is_leader());
         let is_led = leaders.any(|(id, it)| reaches_majority(world, id, it));
+        self.leadership.is_led = is_led;
         let has_begun = self.leadership.latest_election.is_some();
         self.leadership.leaderless_time.set_running(has_begun && !is_led, world.now());
     }

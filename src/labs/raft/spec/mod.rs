@@ -202,6 +202,11 @@ impl Spec<Node> for RaftSpec {
         unled.or_else(|| self.job_monitor.current_error(world))
     }
 
+    /// A majority still follows a leader that has just been cut off, so there is no other error yet.
+    fn latent_error(&self, _: &World<Node>) -> Option<Phrase> {
+        (!self.leadership.is_led).then(|| phrase!("no leader with a majority"))
+    }
+
     fn audience(&self, _: &World<Node>) -> Audience {
         match self.clients.len() + self.job_monitor.client_count() {
             0 => Audience::Dependents,

@@ -16,6 +16,7 @@ pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog
 
     let leading: Vec<_> = live_servers(world).filter(|(_, server)| server.is_leader()).collect();
     match leading[..] {
+        [] | [_] if let Some(claim) = split_without_majority(world) => vec![claim],
         [] => vec![leaderless_claim(spec, world)],
         [(leader, server)] => leader_claims(spec, world, requests, leader, server),
         _ => {
@@ -92,13 +93,17 @@ fn delay_claim(
     let has_failed = requests.service().failed;
     let states = world.user_states(requests);
     let clients = || world.roster().all('c').iter().copied().zip(states.iter().copied());
-    // A client whose answers are all late fails only now and then.
+    // A client whose answers are all late fails only now and then, and waits in between.
     let delayed = || clients().filter(|(_, it)| matches!(it, UserState::Failed | UserState::Late));
 
     // No delay explains a wrong answer.
-    if !has_failed && delayed().next().is_none() || requests.history().totals()[Outcome::Wrong] > 0
-    {
+    if requests.history().totals()[Outcome::Wrong] > 0 {
         return None;
+    }
+    if !has_failed && delayed().next().is_none() {
+        let obstacle = majority_obstacle(world, leader, server)
+            .filter(|_| states.contains(&UserState::Waiting));
+        return obstacle.map(|obstacle| claim!(majority_delayed, obstacle, leader));
     }
 
     let obstructed = delayed().filter_map(|(client, _)| {
@@ -204,7 +209,28 @@ fn stopped_leader_claim(world: &World<Node>, former: NodeId, server: &Server) ->
     }
 }
 
-/// Returns the reason why no server can collect a majority, if none can.
+/// Gives the arithmetic of a split in which enough servers run, but no side has a majority of them.
+fn split_without_majority(world: &World<Node>) -> Option<Claim> {
+    if live_servers(world).any(|(id, server)| reaches_majority(world, id, server)) {
+        return None;
+    }
+
+    let members = &live_servers(world).next()?.1.members;
+    let voters = members.voters;
+    let needed = members.majority_size();
+    let running = voters.iter().filter(|id| world.condition(*id) == Some(Condition::Up)).count();
+    let is_common =
+        !members.is_joint() && live_servers(world).all(|(_, it)| it.members == *members);
+
+    let side = |id: NodeId| {
+        voters.iter().filter(|it| world.reaches(id, *it) && world.reaches(*it, id)).count()
+    };
+    let (largest, server) = live_servers(world).map(|(id, _)| (side(id), id)).max()?;
+    (is_common && running >= needed as usize)
+        .then(|| claim!(no_side_has_majority, server, largest, voters = voters.len(), needed))
+}
+
+/// Says that too few servers run for a majority, if that is so.
 fn missing_majority(world: &World<Node>) -> Option<Claim> {
     let Some((_, first)) = live_servers(world).next() else { return Some(claim!(no_server)) };
     if live_servers(world).any(|(id, server)| reaches_majority(world, id, server)) {
@@ -215,11 +241,8 @@ fn missing_majority(world: &World<Node>) -> Option<Claim> {
     let running = voters.iter().filter(|id| world.condition(*id) == Some(Condition::Up)).count();
     let is_common = !first.members.is_joint()
         && live_servers(world).all(|(_, server)| server.members == first.members);
-    Some(if is_common && (1..first.members.majority_size() as usize).contains(&running) {
-        claim!(too_few_running, running, voters = voters.len())
-    } else {
-        claim!(no_majority_reachable)
-    })
+    (is_common && (1..first.members.majority_size() as usize).contains(&running))
+        .then(|| claim!(too_few_running, running, voters = voters.len()))
 }
 
 fn split_vote(spec: &RaftSpec, world: &World<Node>) -> Option<Claim> {

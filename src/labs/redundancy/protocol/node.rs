@@ -1,7 +1,7 @@
 //! The lab's node type, which dispatches events to the users, the balancer, the servers and the storage.
 
 use faultline_kit::roles;
-use faultline_sim::{Cx, Field, Look, NodeId, NodeView, Protocol, msg, tr};
+use faultline_sim::{Cx, Field, Input, Look, NodeId, NodeView, Protocol, SpeedChange, msg, tr};
 
 use super::balancer::Balancer;
 use super::config::Config;
@@ -80,6 +80,15 @@ impl Protocol for Node {
             )
             .into()),
         }
+    }
+
+    fn speed_change(&self, me: NodeId, _: &Config) -> Option<SpeedChange> {
+        let Node::Worker(worker) = self else { return None };
+        Some(if worker.is_half_speed {
+            SpeedChange::Restore(Input::Command(me, "mend".into()))
+        } else {
+            SpeedChange::Halve(Input::Fault(me, "half-speed".into()))
+        })
     }
 
     fn is_latent(_: &Fault) -> bool {

@@ -110,7 +110,10 @@ fn an_interruption_that_is_over_does_not_lower_the_rates() {
 
 #[test]
 fn the_users_agree_with_the_served_count() {
-    moments::assert_counts_agree(&crate::LAB, &["{failed} of {total} failed", "{waiting} waiting"]);
+    moments::assert_counts_agree(
+        &crate::LAB,
+        &["{failed} of {total} failed", "{waiting} waiting", "{failed} failed {waiting} wait"],
+    );
 }
 
 #[test]

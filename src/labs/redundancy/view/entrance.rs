@@ -90,21 +90,19 @@ pub fn draw(sheet: &mut Sheet, cluster: &Cluster) {
         sheet.text(users.at(0.5, sheet.pick(0.87, 0.89, 0.89)), &LAB.node_name(USERS), title);
     });
 
-    if failing > 0 && cluster.waiting == 0 {
-        sheet.text(
-            harm,
-            &tr!("{failing} of {total} failed"),
-            bold(sheet.pick(20.0, 13.0, 13.0), Paint::BadInk),
-        );
-    } else if cluster.waiting > 0 {
-        sheet.text(
-            harm,
-            &tr!("{count} waiting", count = cluster.waiting),
-            sheet.title_style(Tone::Doubt),
-        );
+    let waiting = cluster.waiting;
+    let failed_style = bold(sheet.pick(20.0, 13.0, 13.0), Paint::BadInk);
+    let count = match (failing, waiting) {
+        (0, 0) => None,
+        (0, _) => Some((tr!("{count} waiting", count = waiting), sheet.title_style(Tone::Doubt))),
+        (_, 0) => Some((tr!("{failing} of {total} failed"), failed_style)),
+        _ => Some((tr!("{failing} failed, {waiting} wait"), failed_style)),
+    };
+    if let Some((text, style)) = count {
+        sheet.text(harm, &text, style);
     }
 
-    let explains_count = failing == 0 || failing == total && !cluster.counts_past_outage;
+    let explains_count = failing == 0 || failing + waiting == total && !cluster.counts_past_outage;
     if let Some(trouble) = cluster.entrance_trouble
         && sheet.is_wide()
         && explains_count

@@ -107,7 +107,7 @@ impl Cluster {
         counts_past_outage: bool,
     ) -> Cluster {
         let config = world.config();
-        let mut service = requests.service();
+        let mut service = requests.present_service();
         let waiting = Users::of(world, requests, true).waiting as u32;
         service.total += waiting;
 

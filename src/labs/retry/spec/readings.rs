@@ -8,7 +8,6 @@ use super::give_ups::GiveUp;
 use super::{RetrySpec, RetryWorld};
 use crate::protocol::config::DATABASE;
 use crate::view::headlines::{self, CLIENT};
-use crate::view::past_pause;
 
 readings! {
     |spec: &RetrySpec, world: &RetryWorld|
@@ -61,8 +60,6 @@ readings! {
     fact flag "gave-up-for-deadline" => spec.give_ups.is_recent(GiveUp::Deadline, world),
     /// The lab runs the course's code.
     fact flag "as-printed" => world.config().is_printed(),
-    /// The latest fault was a pause of the database, and it is over.
-    fact flag "pause-is-over" => past_pause(world).is_some(),
     /// The maximum number of attempts for a request.
     fact count "attempts" => world.config().attempts,
     /// The timeout of a call.
@@ -83,7 +80,7 @@ readings! {
     },
     /// Callers have a retry budget.
     fact flag "has-budget" => headlines::has_budget(world),
-    /// The calls per second that are sent to the database.
+    /// The calls per second that reach the database.
     fact count "database-load" => spec.traffic.passage(world, &nodes_in_call_order(world)).flow(),
     /// The calls per second that the database can answer.
     fact count "database-capacity" => headlines::database_capacity(world),

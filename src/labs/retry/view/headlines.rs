@@ -10,7 +10,6 @@ use faultline_picture::requests::Traffic;
 use faultline_sim::requests::WINDOW;
 use faultline_sim::{Claim, Condition, NodeId, RequestLog, Span, World, claim};
 
-use super::past_pause;
 use crate::protocol::config::DATABASE;
 use crate::protocol::retrier::{NO_TIME_LIMIT_CLASS, Retrier};
 use crate::spec::call_tree::{CallTree, nodes_in_call_order};
@@ -36,7 +35,7 @@ pub struct History<'a> {
 pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> Vec<Claim> {
     let service = requests.service();
     let mut claims = Vec::new();
-    if requests.serves_everybody(world.now()) && requests.damage().is_none() {
+    if requests.serves_in_time(world.now()) && requests.damage().is_none() {
         // The counts cover the last second, during which the path may have broken.
         let path = nodes_in_call_order(world);
         let is_connected =
@@ -44,7 +43,7 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
         if history.retries_often {
             let is_helping = is_connected && has_recent_retry_success(world);
             claims.extend(is_helping.then(|| claim!(retries_succeed)))
-        } else {
+        } else if requests.serves_everybody(world.now()) {
             claims.push(claim!(quiet))
         }
     }
@@ -62,10 +61,10 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
             let capacity = database_capacity(world);
             let is_storm =
                 history.retries_often && (calls.first_tries..calls.flow()).contains(&capacity);
-            claims.push(match past_pause(world) {
-                Some(_) if is_storm => claim!(storm_after_pause),
-                _ if has_budget(world) && calls.flow() < capacity => claim!(backlog_shrinks),
-                _ => claim!(wasted_work),
+            claims.push(match () {
+                () if is_storm && are_faults_over(world) => claim!(storm_after_fault),
+                () if has_budget(world) && calls.flow() < capacity => claim!(backlog_shrinks),
+                () => claim!(wasted_work),
             });
         }
     }
@@ -80,6 +79,11 @@ pub fn claims(world: &RetryWorld, requests: &RequestLog, history: &History) -> V
         claims.push(claim!(multiplied, calls));
     }
     claims
+}
+
+/// Returns whether there have been faults, and all of them have ended.
+fn are_faults_over(world: &RetryWorld) -> bool {
+    world.ledger().faults().next().is_some() && world.ledger().faults().all(|it| !it.present)
 }
 
 /// Says why retries do not save the requests that fail.

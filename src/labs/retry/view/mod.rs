@@ -198,7 +198,7 @@ fn database_pool(world: &RetryWorld, caller: NodeId) -> Pool {
 }
 
 /// Returns the length of the database's pause, if that is over and was the latest fault.
-pub fn past_pause(world: &RetryWorld) -> Option<Span> {
+fn past_pause(world: &RetryWorld) -> Option<Span> {
     let latest = world.ledger().faults().last();
     let pause = latest.filter(|it| world.ledger().input(it.id) == Some(&Input::Pause(DATABASE)))?;
     Some(pause.ended?.since(pause.introduced().time))

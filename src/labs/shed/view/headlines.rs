@@ -72,7 +72,9 @@ pub fn claims(
             Some(claim!(rejected_within_capacity, load, capacity))
         }
         () if load <= capacity => Some(claim!(late_within_capacity, load, capacity)),
-        () if is_served => is_in_time().then(|| claim!(overloaded, load, capacity)),
+        () if requests.serves_in_time(world.now()) => {
+            is_in_time().then(|| claim!(overloaded, load, capacity))
+        }
         () if !failed => None,
         () if is_overloaded_by_slowdown(world, load) && last.refused > 0 => {
             Some(claim!(slow_and_rejecting, load, capacity))

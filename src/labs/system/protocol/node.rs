@@ -222,6 +222,15 @@ impl Protocol for Node {
         })
     }
 
+    fn speed_change(
+        &self,
+        me: faultline_sim::NodeId,
+        _: &Config,
+    ) -> Option<faultline_sim::SpeedChange> {
+        let Role::Server(server) = &self.role else { return None };
+        Some(server.health.speed_change(me, server.work_time()))
+    }
+
     fn has_active_fault(&self) -> bool {
         match &self.role {
             Role::Server(server) => server.is_refusing || !server.health.is_healthy(),

@@ -149,6 +149,11 @@ impl Server {
         self.settings.queue_capacity
     }
 
+    /// Returns the mean time of the work on a request.
+    pub fn work_time(&self) -> Span {
+        self.settings.work_time
+    }
+
     /// Returns whether the caller of the oldest waiting request has stopped waiting.
     pub fn has_abandoned_request(&self, now: Time) -> bool {
         self.waiting.front().is_some_and(|request| request.deadline < now)

@@ -89,7 +89,7 @@ pub fn claims(
         // Earlier answers do not show that everybody is served if payments or pages are now held up.
         _ if !carries_calls(world, &[payer, BANK, payer]) => return Vec::new(),
         _ if !world.is_prompt(client) || !world.is_prompt(GATEWAY) => return Vec::new(),
-        _ if requests.crowd_waiting(world.now(), false, world.ledger().error().is_some()) > 0 => {
+        _ if requests.waiting(world.now()) > 0 => {
             return Vec::new();
         }
         [] => claim!(all_on),

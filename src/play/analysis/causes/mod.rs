@@ -124,8 +124,9 @@ impl Experiment {
             progress(rows.len());
         }
 
-        let verdict =
-            Verdict::of(&rows.iter().map(|it| (it.faults.clone(), it.harm)).collect::<Vec<_>>());
+        let harms: Vec<_> = rows.iter().map(|it| (it.faults.clone(), it.harm)).collect();
+        let kept = self.fixed.iter().filter_map(|it| it.number).collect();
+        let verdict = Verdict { kept, ..Verdict::of(&harms) };
         rows.sort_by_key(|it| {
             (std::cmp::Reverse((it.harm.ppm(), it.faults.len())), it.faults.clone())
         });

@@ -1,7 +1,7 @@
 //! Derives the answer from the harm of each subset, and from nothing else.
 
 use faultline_kit::words::format_list;
-use faultline_sim::tr;
+use faultline_sim::{tr, trn};
 use serde::Serialize;
 
 use super::{CauseQuestion, HarmedShare};
@@ -32,6 +32,9 @@ pub struct Verdict {
     pub kind: AnswerKind,
     /// The sets that are enough and contain no smaller one that is, as the numbers of their faults.
     pub sets: Vec<Vec<usize>>,
+    /// The numbers of the faults that stay in every replay, and so belong to every set.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub kept: Vec<usize>,
 }
 
 impl Verdict {
@@ -57,15 +60,24 @@ impl Verdict {
             [_] => AnswerKind::AddsUp,
             _ => AnswerKind::Either,
         };
-        Verdict { kind, sets }
+        Verdict { kind, sets, kept: Vec::new() }
     }
 
     /// Returns the answer in one sentence. Its only digits are the numbers of faults.
     pub fn sentence(&self, question: CauseQuestion) -> String {
         let sets = self.sets.iter().map(|it| format_list(it));
         let faults = sets.reduce(|first, second| tr!("{first}; {second}")).unwrap_or_default();
+        let kept = format_list(&self.kept);
 
         match (self.kind, question) {
+            (AnswerKind::Without, _) if !self.kept.is_empty() => trn!(
+                self.kept.len(),
+                "Fault {kept}, which stays in every replay, is enough.",
+                "Faults {kept}, which stay in every replay, are enough."
+            ),
+            (AnswerKind::Alone, _) if !self.kept.is_empty() => {
+                tr!("Fault {faults} is enough, in replays that also have {kept}.")
+            }
             (AnswerKind::None, _) => {
                 tr!("The replay with all faults shows no harm in this period.").into()
             }
@@ -115,7 +127,10 @@ mod tests {
     #[test]
     fn three_of_four_equal_parts_are_not_enough() {
         let verdict = Verdict::of(&table(&(0..16).map(u32::count_ones).collect::<Vec<_>>()));
-        assert_eq!(verdict, Verdict { kind: AnswerKind::AddsUp, sets: vec![vec![1, 2, 3, 4]] });
+        assert_eq!(
+            verdict,
+            Verdict { kind: AnswerKind::AddsUp, sets: vec![vec![1, 2, 3, 4]], kept: Vec::new() }
+        );
     }
 
     #[test]

@@ -1,9 +1,10 @@
 //! The timeline's three lanes, which plot what was true when. They name no cause.
 
 use faultline_kit::Lab;
-use faultline_kit::words::without_full_stop;
-use faultline_sim::faults::{FaultStage, Harm, Period, Periods, SystemError};
-use faultline_sim::{Outcome, Phrase, Scene, SharedSort, StepIndex, Time, tr, trn};
+use faultline_kit::words::{format_list, without_full_stop};
+use faultline_sim::faults::{FaultStage, Harm, Obstruction, Period, Periods, SystemError};
+use faultline_sim::requests::UserSet;
+use faultline_sim::{Outcome, Phrase, Scene, SharedSort, Span, StepIndex, Time, tr, trn};
 
 use crate::explain::faults::Fault;
 use crate::explain::names::labels::{keyword_in_words, note_with_names};
@@ -69,8 +70,10 @@ impl Lane {
 pub enum Subject<'a> {
     /// A fault, from its action to its repair.
     Fault(&'a Fault),
-    /// Incorrect state that the lab reports.
+    /// Incorrect state that the lab reports, or else the users' obstacle.
     Error(&'a SystemError),
+    /// A delay that has harmed nobody yet, with the individual clients that wait.
+    Waiting(&'a UserSet),
     /// A failure, with its first harm.
     Failure(&'a Harm),
     /// Damage that outlasts a failure.
@@ -88,6 +91,7 @@ impl Subject<'_> {
     pub fn id(self) -> &'static str {
         match self {
             Subject::Fault(_) | Subject::Error(_) | Subject::Failure(_) => self.lane().id(),
+            Subject::Waiting(_) => "waiting",
             Subject::Damage(_) => "damage",
             Subject::Detection(_) => "detected",
             Subject::FalseAlarm(_) => "false-alarm",
@@ -100,7 +104,9 @@ impl Subject<'_> {
         match self {
             Subject::Fault(_) => Lane::Fault,
             Subject::Error(_) | Subject::Detection(_) | Subject::FalseAlarm(_) => Lane::Error,
-            Subject::Failure(_) | Subject::Damage(_) | Subject::Recovery => Lane::Failure,
+            Subject::Waiting(_) | Subject::Failure(_) | Subject::Damage(_) | Subject::Recovery => {
+                Lane::Failure
+            }
         }
     }
 
@@ -151,6 +157,7 @@ impl<'a> Lanes<'a> {
 
         let seen = &self.scene.observations;
         entries.extend(entries_of(&seen.errors, Subject::Error));
+        entries.extend(entries_of(&seen.waits, Subject::Waiting));
         entries.extend(entries_of(&seen.failures, Subject::Failure));
         entries.extend(entries_of(&seen.damage, Subject::Damage));
         entries.extend(entries_of(&seen.detections, Subject::Detection));
@@ -163,12 +170,18 @@ impl<'a> Lanes<'a> {
             end: Some(start),
             count: 1,
         };
-        entries.extend(seen.failures.iter().filter_map(|it| it.end).map(recovery));
+        // A tick on lasting damage would seem to say that the damage is repaired.
+        let is_undamaged = |time: &Time| {
+            !seen.damage.iter().any(|it| it.start <= *time && it.end.is_none_or(|end| *time < end))
+        };
+        entries.extend(
+            seen.failures.iter().filter_map(|it| it.end).filter(is_undamaged).map(recovery),
+        );
         entries.shared_sort_by_key(|it| it.start);
         entries
     }
 
-    /// Returns the bar that lights a lane's lamp: the newest one under the playhead.
+    /// Returns the bar that lights a lane's lamp: the newest one under the playhead. Waiting lights none.
     pub fn ongoing(&self, lane: Lane) -> Option<Entry<'a>> {
         let seen = &self.scene.observations;
         let latest = match lane {
@@ -203,7 +216,7 @@ impl<'a> Lanes<'a> {
 
     /// Returns the words that an entry may have on its bar, longest first.
     pub fn labels(&self, entry: &Entry<'_>) -> Vec<String> {
-        let duration = || format_span(entry.end.unwrap_or(self.scene.time).since(entry.start));
+        let duration = self.duration(entry);
         let count = entry.count;
         match entry.subject {
             Subject::Fault(_) if count > 1 => vec![trn!(count, "{count} fault", "{count} faults")],
@@ -211,15 +224,29 @@ impl<'a> Lanes<'a> {
                 vec![trn!(count, "{count} failure", "{count} failures")]
             }
             Subject::Fault(fault) => vec![fault.description(self.lab)],
-            Subject::Error(error) => vec![self.error_label(error)],
-            Subject::Failure(_) if entry.end.unwrap_or(self.scene.time) == entry.start => {
-                vec![Lane::Failure.title().into()]
+            Subject::Error(error) => [self.error_label(error)]
+                .into_iter()
+                .chain(short_error_label(error).map(String::from))
+                .collect(),
+            Subject::Waiting(users) => {
+                let whole = match self.names(*users) {
+                    Some((count, users)) => trn!(count, "{users} waits", "{users} wait"),
+                    None => tr!("Users wait").into(),
+                };
+                vec![
+                    self.lab.with_node_names(&whole),
+                    tr!("on the lane of failures" => "Waiting").into(),
+                ]
             }
+            Subject::Failure(_) if duration == Span::ZERO => vec![Lane::Failure.title().into()],
             Subject::Failure(harm) => {
-                let duration = duration();
-                let label = match harm.outcome {
+                let duration = format_span(duration);
+                let label = match (harm.outcome, self.names(harm.users)) {
                     _ if !harm.service.has_requests() => tr!("Failing for {duration}"),
-                    Some(Outcome::Wrong) => tr!("Wrong results for {duration}"),
+                    (Some(Outcome::Wrong), _) => tr!("Wrong results for {duration}"),
+                    (_, Some((1, user))) => {
+                        self.lab.with_node_names(&tr!("{user}: not served for {duration}"))
+                    }
                     _ => tr!("Not all served for {duration}"),
                 };
                 vec![label, duration]
@@ -238,7 +265,18 @@ impl<'a> Lanes<'a> {
         match entry.subject {
             Subject::Fault(fault) => fault.sentences(self.lab),
             Subject::Error(error) => tr!("{clause}.", clause = self.error_label(error)),
-            Subject::Failure(harm) => harm_sentence(self.lab, self.scene, harm).sentence.text,
+            Subject::Waiting(users) => match self.names(*users) {
+                Some((count, users)) => self.lab.with_node_names(&trn!(
+                    count,
+                    "{users} has to wait for an answer.",
+                    "{users} have to wait for an answer."
+                )),
+                None => tr!("Users have to wait for an answer.").into(),
+            },
+            Subject::Failure(harm) => match self.names(harm.users) {
+                Some((2.., users)) => self.lab.with_node_names(&tr!("{users} were not served.")),
+                _ => harm_sentence(self.lab, harm).sentence.text,
+            },
             Subject::Damage(note) => tr!("Lasting damage: {note}.", note = self.note(note)),
             Subject::Detection(note) => tr!("Detected: {note}.", note = self.note(note)),
             Subject::FalseAlarm(note) => tr!("False alarm: {note}.", note = self.note(note)),
@@ -249,7 +287,7 @@ impl<'a> Lanes<'a> {
     /// Says when an entry was true.
     pub fn period(&self, entry: &Entry<'_>) -> String {
         let start = format_clock(entry.start);
-        let duration = format_span(entry.end.unwrap_or(self.scene.time).since(entry.start));
+        let duration = format_span(self.duration(entry));
         match entry.end {
             end if entry.count > 1 => trn!(
                 entry.count,
@@ -258,13 +296,26 @@ impl<'a> Lanes<'a> {
                 count = entry.count,
                 end = format_clock(end.unwrap_or(self.scene.time))
             ),
-            None if entry.start == self.scene.time => tr!("It began at {start}."),
+            None if self.duration(entry) == Span::ZERO => tr!("It began at {start}."),
             None => tr!("It began at {start}, and has lasted {duration} so far."),
             Some(end) if end == entry.start => tr!("It happened at {start}."),
             Some(end) => {
                 tr!("It lasted {duration}, from {start} to {end}.", end = format_clock(end))
             }
         }
+    }
+
+    /// Returns how long an entry has lasted. An ongoing failure counts until its latest harm, as the downtime does.
+    fn duration(&self, entry: &Entry<'_>) -> Span {
+        let latest_harm = self.scene.observations.failures.spans().last().map(|(_, end)| *end);
+        let latest_harm = latest_harm.filter(|_| matches!(entry.subject, Subject::Failure(_)));
+        entry.end.or(latest_harm).unwrap_or(self.scene.time).since(entry.start)
+    }
+
+    /// Returns the number of some users and the list of their ids, if they have any.
+    fn names(&self, users: UserSet) -> Option<(usize, String)> {
+        let nodes = self.scene.observations.nodes(users);
+        (!nodes.is_empty()).then(|| (nodes.len(), format_list(&nodes)))
     }
 
     fn error_label(&self, error: &SystemError) -> String {
@@ -281,6 +332,18 @@ impl<'a> Lanes<'a> {
 
     fn note(&self, note: &Phrase) -> String {
         without_full_stop(&note_with_names(self.lab, note)).to_string()
+    }
+}
+
+/// Returns the words for a narrow lane, if an error has any.
+fn short_error_label(error: &SystemError) -> Option<&'static str> {
+    let SystemError::Obstructed(obstruction) = error else { return None };
+    match obstruction {
+        Obstruction::LostAt(_) => Some(tr!("Requests are lost")),
+        Obstruction::PiledUpAt(_) => Some(tr!("Requests pile up")),
+        Obstruction::DelayedAt(_) => Some(tr!("Requests are delayed")),
+        Obstruction::Blocked(_) => Some(tr!("Requests are blocked")),
+        _ => None,
     }
 }
 

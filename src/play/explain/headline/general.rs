@@ -17,7 +17,7 @@ const VIOLATION_DISPLAY_TIME: Span = Span::from_secs(5);
 /// Returns the service sentence, which says what the count shows.
 pub(super) fn service(scene: &Scene, count: &UserCount) -> Claim {
     let audience = user_noun(&scene.service).singular;
-    match scene.service.failing {
+    match count.failed {
         _ if scene.time == Time::ZERO => claim!(starting),
         _ if count.are_clients_stopped => claim!(no_requests),
         1.. if count.is_unused_since_harm && scene.damage.is_none() => claim!(not_asked_again),
@@ -34,7 +34,7 @@ pub(super) fn service(scene: &Scene, count: &UserCount) -> Claim {
 pub(super) fn claims(lab: &Lab, scene: &Scene) -> impl Iterator<Item = Claim> {
     let error = match &scene.error {
         Some(SystemError::Described(error)) => Some(claim!(error, error)),
-        Some(SystemError::Violated(_) | SystemError::NotServed) | None => None,
+        Some(_) | None => None,
     };
     let damage = scene.damage.as_ref().map(|damage| claim!(damage, damage));
     [only_fault(lab, scene), error, damage, violation(lab, scene)].into_iter().flatten()

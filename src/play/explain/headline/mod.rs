@@ -290,6 +290,11 @@ fn true_claims(
     let facts = Facts::new(run, scene);
     all.extend(run.claims().iter().filter_map(|claim| {
         let entry = file.entry(claim.id).filter(|it| it.may_be_shown(claim, &facts))?;
+        // A failure that is over still counts for a moment in the lab's conditions.
+        if entry.harm == Some(HarmWording::Stated) && scene.service.failed && count.failed == 0 {
+            return None;
+        }
+
         // Without requests, the lab's claim is already about what the service sentence would say.
         let has_requests = scene.service.has_requests();
         let headline = if has_requests { completed(entry, claim) } else { say(entry, claim) };

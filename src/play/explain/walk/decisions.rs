@@ -46,6 +46,8 @@ pub(super) struct Decisions {
     seen: BTreeSet<(&'static str, Option<u64>)>,
     /// The latest time of each sentence on each node.
     latest: BTreeMap<(&'static str, NodeId), Time>,
+    /// The time and the [origin](Decision::origin) of the latest new firing.
+    followed: (Time, Option<Time>),
     /// The time of the latest input.
     input_time: Time,
     /// The sentences that each node had just before the last action, if that was a repair.
@@ -115,7 +117,12 @@ impl Decisions {
                 continue;
             }
 
-            let is_new = if requests.is_empty() {
+            // Another request waits for a moment of its own. Case: breaker `the-opening-is-told-under-heavy-load`.
+            let is_other = self.followed.0 == mark.time
+                && self.followed.1.is_some_and(|it| Some(it) != decision.origin);
+            let is_new = if is_other && decision.origin.is_some() && !mark.turning {
+                false
+            } else if requests.is_empty() {
                 // Each rival's rise and fall is news. Case: bully `a-second-winner-is-told`.
                 let own = changes_rival_leaders.then_some(node.number().into());
                 !self.outage.contains(&(sentence, node)) && self.seen.insert((sentence, own))
@@ -123,6 +130,9 @@ impl Decisions {
                 requests.iter().filter(|it| self.seen.insert((sentence, Some(it.id)))).count() > 0
             };
             has_news |= is_new;
+            if is_new {
+                self.followed = (mark.time, decision.origin);
+            }
 
             let mut commands: Vec<_> = requests.into_iter().map(|it| it.command).collect();
             commands.extend(command.clone().filter(|_| commands.is_empty()));
@@ -132,6 +142,7 @@ impl Decisions {
                 position,
                 time: mark.time,
                 node,
+                origin: decision.origin,
                 rule: line.rule,
                 reason: line.name_of(decision.reason),
                 forms,

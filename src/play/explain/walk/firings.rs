@@ -25,6 +25,8 @@ pub(super) struct Firing {
     pub position: usize,
     pub time: Time,
     pub node: NodeId,
+    /// See [`Decision::origin`](faultline_sim::decision::Decision::origin).
+    pub origin: Option<Time>,
     pub rule: &'static str,
     pub reason: Option<&'static str>,
     /// The sentence for one node and for several. Firings with the same sentence are alike.
@@ -121,6 +123,14 @@ impl Firings {
 
         // A sentence is true only once its last node has decided.
         groups.sort_by_key(|it| it.members.last().copied());
+
+        // Prevents "The client gives up. The client tries again.", so a cause or a change of state displaces the news of
+        // other requests in its instant. Case: retry `a-moment-follows-one-request`.
+        let request = |it: &Group| {
+            Some(&self[*it.members.last()?]).and_then(|it| Some((it.time, it.origin?)))
+        };
+        let followed: BTreeMap<Time, Time> = groups.iter().filter_map(request).collect();
+        groups.retain(|it| request(it).is_none_or(|(time, origin)| followed[&time] == origin));
         groups.iter().map(|it| self.sentence(session.lab(), it)).chain(remark).collect()
     }
 

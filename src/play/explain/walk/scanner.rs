@@ -279,12 +279,12 @@ impl Scanner {
             self.add(News::new(
                 first.start,
                 Source::Users,
-                sentences::harm_sentence(lab, scene, first.detail),
+                sentences::harm_sentence(lab, first.detail),
             ));
         }
 
         // A pause in a failure is no recovery, so the ledger must confirm it.
-        let latest = failures.iter().next_back().and_then(|it| Some((it.start, it.end?)));
+        let latest = scene.observations.latest_recovery();
         let is_confirmed = !scene.faults.iter().any(|it| it.has_open_failure());
         self.recovering_since = latest.map(|(_, end)| end).filter(|_| !is_confirmed);
 
@@ -294,9 +294,12 @@ impl Scanner {
             && begin < end
             && scene.time <= end + CHANGE_MAX
             && self.since_action.ids.insert("served_again")
-            && self.copy.run_at_time(end).user_count().waiting == 0
         {
-            self.add(News::new(end, Source::Users, sentences::served_again(lab, scene)));
+            self.add(News::new(
+                end,
+                Source::Users,
+                sentences::served_again(lab, &*self.copy.run_at_time(end)),
+            ));
         }
     }
 

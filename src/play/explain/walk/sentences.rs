@@ -1,11 +1,11 @@
 //! The sentences of the moments that no rule and no claim words.
 
-use faultline_kit::Lab;
+use faultline_kit::{Lab, Run};
 use faultline_sim::faults::Harm;
 use faultline_sim::language::markup::AuthorText;
 use faultline_sim::language::{join_sentences, translate};
 use faultline_sim::stage::Priority;
-use faultline_sim::{NodeId, Outcome, Scene, Step, claim, msg};
+use faultline_sim::{Outcome, Step, claim, msg};
 
 use crate::Session;
 use crate::explain::headline::{CheckedHeadline, HARMED, WORKS_AGAIN, unmet_need, user_noun};
@@ -40,18 +40,12 @@ pub(super) fn trace(session: &Session, step: &Step) -> CheckedHeadline {
 }
 
 /// Describes the first harm of a failure.
-pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHeadline {
+pub(crate) fn harm_sentence(lab: &Lab, harm: &Harm) -> CheckedHeadline {
     if let Some(clause) = unmet_need(&harm.service, harm.outcome == Some(Outcome::Wrong)) {
         return CheckedHeadline::stating(HARMED, Priority::Failing, clause);
     }
 
-    // A client has a name only if each user is a node.
-    let clients: Vec<NodeId> =
-        scene.nodes.iter().map(|it| it.id).filter(|it| it.is_client()).collect();
-    let has_names = clients.len() == harm.service.total as usize;
-    let client =
-        if has_names { harm.client.and_then(|index| clients.get(index).copied()) } else { None };
-
+    let client = harm.client;
     let template = match (harm.outcome, client.is_some()) {
         (Some(Outcome::Unanswered | Outcome::Late), true) => {
             msg!("{client} *got no answer in time*.")
@@ -69,11 +63,17 @@ pub(crate) fn harm_sentence(lab: &Lab, scene: &Scene, harm: &Harm) -> CheckedHea
     CheckedHeadline::filled(lab, Priority::Failing, translate(&template), &claim!(harmed, client))
 }
 
-pub(super) fn served_again(lab: &Lab, scene: &Scene) -> CheckedHeadline {
-    if !scene.service.has_requests() {
+pub(super) fn served_again(lab: &Lab, run: &dyn Run) -> CheckedHeadline {
+    let service = run.service();
+    if !service.has_requests() {
         return CheckedHeadline::stating("served_again", Priority::Calm, WORKS_AGAIN);
     }
 
-    let template = user_noun(&scene.service).put_into(SERVED_AGAIN);
-    CheckedHeadline::filled(lab, Priority::Calm, translate(&template), &claim!(served_again))
+    let (priority, template) = match run.user_count().waiting {
+        0 => (Priority::Calm, user_noun(&service).put_into(SERVED_AGAIN)),
+        _ => {
+            (Priority::Notable, msg!("*The failure is over*, but users still have to wait.").into())
+        }
+    };
+    CheckedHeadline::filled(lab, priority, translate(&template), &claim!(served_again))
 }

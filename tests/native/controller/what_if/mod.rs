@@ -289,9 +289,9 @@ fn explore_has_the_playground_but_keeps_the_run_of_a_stop() {
     let mut player = explore("detectors");
     assert_eq!(
         (compared(&player), player.controller.can_undo_and_redo()),
-        ("all".into(), (false, false))
+        ("three".into(), (false, false))
     );
-    assert_eq!(compared(&player.reload()), "all");
+    assert_eq!(compared(&player.reload()), "three");
 
     player.send(StoryMsg::Explore(false));
     assert_eq!(compared(&player), "none");
@@ -302,7 +302,7 @@ fn explore_has_the_playground_but_keeps_the_run_of_a_stop() {
     assert_eq!(player.session().digest(), digest);
 
     player.send(StoryMsg::OpenPlayground);
-    assert_eq!((compared(&player), player.actions().len()), ("all".into(), 0));
+    assert_eq!((compared(&player), player.actions().len()), ("three".into(), 0));
     assert_eq!(
         find("detectors").unwrap().param("nodes").unwrap().default,
         4,
