@@ -254,7 +254,7 @@ fn a_present_error_has_words_on_a_phone() {
             })
         });
         with_lanes(&session.expect(run), |lanes| {
-            let to = Time(lanes.scene.time.0 * 5 / 3);
+            let to = Time(lanes.scene.time.0 * 2);
             let bars = place(&lanes, TimeScale { from: Time::ZERO, to }, 280.0);
             let label = bars
                 .iter()
