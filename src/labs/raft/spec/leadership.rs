@@ -76,6 +76,12 @@ impl RaftSpec {
         self.leadership.latest_election.is_some_and(|(_, at)| world.now().since(at) <= aftermath)
     }
 
+    /// Returns whether a fault has ended since the latest election.
+    pub(crate) fn has_repair_since_election(&self, world: &World<Node>) -> bool {
+        let election = self.leadership.latest_election.map(|(_, at)| at);
+        world.ledger().faults().any(|it| it.ended > election)
+    }
+
     pub(super) fn server_availability(&self, world: &World<Node>) -> Service {
         let leader = self.leadership.leader;
         let without = |seen: &&ObservedServer| {

@@ -120,7 +120,8 @@ fn delay_claim(
     }
 
     let (client, _) = clients().find(|(_, it)| *it == UserState::Failed)?;
-    if spec.is_election_recent(world) {
+    // The client may have waited for the repair, and not for the election.
+    if spec.is_election_recent(world) && !spec.has_repair_since_election(world) {
         return Some(claim!(delayed_by_election, leader));
     }
 
