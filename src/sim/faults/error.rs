@@ -16,7 +16,7 @@ pub enum SystemError {
     Violated(Broken),
     /// Users are not served, and the state that causes it is unknown.
     NotServed,
-    /// Something stands in the users' way, and the lab reports no error. Only the lanes have this error.
+    /// Users wait or fail, and the lab reports no error. Only the lanes show this error.
     Obstructed(Obstruction),
 }
 

@@ -1,5 +1,5 @@
-//! What the timeline's lanes plot: errors, waiting, failures, damage and detections. None of it is part of the digest,
-//! and none of it changes a fault's stage.
+//! Records the errors, waiting, failures, damage and detections for the timeline's lanes. These records are not part
+//! of the digest, and do not change a fault's stage.
 //!
 //! * Users *wait* while a fault [holds up](RequestLog::held_up) a request.
 //! * A failure begins with its first harmed request, and ends with its last. That end is known only later: when the

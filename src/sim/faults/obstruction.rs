@@ -1,4 +1,4 @@
-//! The error that is shown when users wait or fail, and the lab reports none: whatever stands in their way.
+//! The error that is shown when users wait or fail, and the lab reports none. It names the most precise known cause.
 
 use crate::requests::{Obstacles, Outcome, RequestLog};
 use crate::{Input, NodeId, Phrase, Ppm, Time, phrase};
