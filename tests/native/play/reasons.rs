@@ -136,7 +136,7 @@ fn a_recovery_is_told_when_it_happens() {
 #[test]
 fn an_even_split_is_explained_by_its_arithmetic() {
     let run = "raft seed=1 reads_percent=0 nodes=6; 2s partition n1 n2 n3 c1 | n4 n5 n6 c2";
-    let words = "the largest has 3 of the 6 servers, and a majority is 4";
+    let words = "the largest has 3 of the 6 servers running, and a majority is 4";
     assert!(told_at(&walk_of(run, 6), words) > Some(2_000));
 }
 
