@@ -1,6 +1,6 @@
 //! [`Param`], the declaration of a setting.
 
-use faultline_sim::tr;
+use faultline_sim::{msg, tr};
 
 /// The choices of an on/off parameter.
 pub const SWITCH: &[&str] = &["off", "on"];
@@ -13,7 +13,7 @@ pub const NETWORK: Param = Param::choice(
     0,
     true,
     "manual: messages wait until you deliver, drop or duplicate them, and timers wait until you fire them.",
-);
+).group(Param::LINKS);
 
 /// The parameter with which a learner stops a lab's automatic requests, to follow their own. Searches leave it alone.
 pub const QUIET: Param = Param::choice(
@@ -23,7 +23,8 @@ pub const QUIET: Param = Param::choice(
     0,
     true,
     "Clients hold back their automatic requests, so that you can follow your own.",
-);
+)
+.group(Param::USERS);
 
 /// A number or a choice that the learner can configure.
 #[derive(PartialEq)]
@@ -44,9 +45,20 @@ pub struct Param {
     pub live: bool,
     /// The help text that learners see.
     pub meaning: &'static str,
+    /// The heading under which *Options* lists it. Empty for a setting of the lab's own mechanism.
+    pub group: &'static str,
 }
 
 impl Param {
+    /// The group of the settings that describe the users and their requests.
+    pub const USERS: &str = msg!("Users and load");
+    /// The group of the settings that describe the nodes and their capacity.
+    pub const SERVERS: &str = msg!("Servers");
+    /// The group of the settings that describe the links.
+    pub const LINKS: &str = msg!("Network");
+    /// The group of the settings that describe a leader's job.
+    pub const JOB: &str = msg!("The leader’s job");
+
     /// Declares a numeric parameter.
     pub const fn number(
         name: &'static str,
@@ -57,7 +69,7 @@ impl Param {
         live: bool,
         meaning: &'static str,
     ) -> Param {
-        Param { name, label, unit, choices: &[], range, default, live, meaning }
+        Param { name, label, unit, choices: &[], range, default, live, meaning, group: "" }
     }
 
     /// Declares a choice between keywords. `default` is an index into `choices`.
@@ -70,7 +82,7 @@ impl Param {
         meaning: &'static str,
     ) -> Param {
         let range = (0, choices.len() as u64 - 1);
-        Param { name, label, unit: "", choices, range, default, live, meaning }
+        Param { name, label, unit: "", choices, range, default, live, meaning, group: "" }
     }
 
     /// Declares a numeric parameter that is fixed during a run. [`params!`](crate::params!) adds the help text.
@@ -97,6 +109,11 @@ impl Param {
     /// Allows the parameter to change during a run.
     pub const fn live(self) -> Param {
         Param { live: true, ..self }
+    }
+
+    /// Lists the parameter under a heading, such as [`Param::USERS`].
+    pub const fn group(self, group: &'static str) -> Param {
+        Param { group, ..self }
     }
 
     /// Sets the help text, unless the parameter already has a help text.
@@ -147,6 +164,7 @@ mod tests {
         default: 2,
         live: false,
         meaning: "How much of the delay is random.",
+        group: "",
     };
 
     #[test]

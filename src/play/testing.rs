@@ -28,6 +28,7 @@ pub static RING: Lab = Lab {
             default: 3,
             live: false,
             meaning: "How many nodes there are.",
+            group: "",
         },
         Param {
             name: "greet_ms",
@@ -38,6 +39,7 @@ pub static RING: Lab = Lab {
             default: 100,
             live: true,
             meaning: "How long a node waits before it greets again.",
+            group: "",
         },
     ],
     variants: &[

@@ -23,7 +23,8 @@ impl Network {
         0,
         true,
         "The share of messages that the network loses.",
-    );
+    )
+    .group(Param::LINKS);
 
     /// The `latency_ms_min` parameter.
     pub const LATENCY_MIN: Param = Param::number(
@@ -34,7 +35,8 @@ impl Network {
         1,
         false,
         "The shortest time that a message takes to arrive.",
-    );
+    )
+    .group(Param::LINKS);
 
     /// The `latency_ms_max` parameter.
     pub const LATENCY_MAX: Param = Param::number(
@@ -45,7 +47,8 @@ impl Network {
         3,
         false,
         "The longest time that a message takes to arrive.",
-    );
+    )
+    .group(Param::LINKS);
 
     /// Reads the three network parameters from a setup.
     pub fn new(setup: &Setup) -> Network {

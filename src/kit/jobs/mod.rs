@@ -116,6 +116,7 @@ pub const JOB: Param = Param {
     live: false,
     meaning: "What the leader does: nothing, be the primary of a database, manage a lock, assign \
               tasks, or publish a configuration.",
+    group: Param::JOB,
 };
 
 /// The `workers` parameter: the number of job clients.
@@ -128,6 +129,7 @@ pub const WORKERS: Param = Param {
     default: 2,
     live: false,
     meaning: "With a job: the number of clients that write, take the lock, work or read. They are `w1`, `w2` and so on.",
+    group: Param::JOB,
 };
 
 /// The `fencing` parameter, which sets [`Jobs::fencing`].
@@ -140,6 +142,7 @@ pub const FENCING: Param = Param {
     default: 0,
     live: false,
     meaning: "`job=lock`: the storage rejects a write if it has already seen a higher token.",
+    group: Param::JOB,
 };
 
 /// The `idempotent` parameter, which sets [`Jobs::idempotent`].
@@ -152,6 +155,7 @@ pub const IDEMPOTENT: Param = Param {
     default: 0,
     live: false,
     meaning: "`job=tasks`: the storage recognizes a task by its number, so it takes effect once.",
+    group: Param::JOB,
 };
 
 /// The `monotonic` parameter, which sets [`Jobs::monotonic`].
@@ -164,6 +168,7 @@ pub const MONOTONIC: Param = Param {
     default: 0,
     live: false,
     meaning: "`job=config`: a reader rejects a version older than the newest that it has seen.",
+    group: Param::JOB,
 };
 
 /// The `lease_ms` parameter, which sets [`Jobs::lease`].
@@ -177,6 +182,7 @@ pub const LEASE: Param = Param {
     live: false,
     meaning: "How long a lock is granted for, and how long a worker may take for a task before the \
               task is given to another worker.",
+    group: Param::JOB,
 };
 
 impl Jobs {

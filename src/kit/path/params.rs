@@ -23,6 +23,7 @@ pub const ARRIVAL: Param = Param {
     live: false,
     meaning: "How requests arrive. Closed: each user waits for an answer before sending the next request. \
               In all other modes nobody waits.",
+    group: Param::USERS,
 };
 
 /// The `rate` parameter: the offered load.
@@ -35,6 +36,7 @@ pub const RATE: Param = Param {
     default: 50,
     live: true,
     meaning: "Requests per second. Batch: how many are sent at once. Closed: how many users there are.",
+    group: Param::USERS,
 };
 
 /// The `think_ms` parameter: a user's average think time with closed arrivals.
@@ -47,6 +49,7 @@ pub const THINK: Param = Param {
     default: 1_000,
     live: true,
     meaning: "Closed arrivals: average time between an answer and the same user's next request.",
+    group: Param::USERS,
 };
 
 /// The `latency_ms` parameter: the one-way latency of every link.
@@ -59,6 +62,7 @@ pub const LATENCY: Param = Param {
     default: 2,
     live: false,
     meaning: "How long a message takes to arrive.",
+    group: Param::LINKS,
 };
 
 /// The `threads` parameter: the size of the service's thread pool.
@@ -71,6 +75,7 @@ pub const THREADS: Param = Param {
     default: 20,
     live: true,
     meaning: "How many requests the service works on at the same time.",
+    group: Param::SERVERS,
 };
 
 /// The `queue` parameter: the limit of the service's queue.
@@ -83,6 +88,7 @@ pub const QUEUE: Param = Param {
     default: 50,
     live: true,
     meaning: "How many requests may wait for a thread. When the queue is full, the next one is rejected.",
+    group: Param::SERVERS,
 };
 
 /// Memory used by each request in progress, in kB: its buffers and its thread's stack.
@@ -99,6 +105,7 @@ pub const MEMORY: Param = Param {
     live: true,
     meaning: "Each request at the server takes 64 kB, whether it is worked on or queued. When memory is full, \
               the next one is rejected.",
+    group: Param::SERVERS,
 };
 
 /// Returns how many requests fit into this many megabytes.
@@ -117,6 +124,7 @@ pub const LAYERS: Param = Param {
     live: false,
     meaning: "How many services call each other in a chain. The last one does the work, and the others wait \
               for it.",
+    group: Param::SERVERS,
 };
 
 /// The `work_ms` parameter: the mean work time per request.
@@ -129,6 +137,7 @@ pub const WORK_MS: Param = Param {
     default: 20,
     live: true,
     meaning: "Average time that the service works on a request.",
+    group: Param::SERVERS,
 };
 
 /// The `work` parameter: the distribution of the work time.
@@ -141,4 +150,5 @@ pub const WORK_KIND: Param = Param {
     default: 1,
     live: false,
     meaning: "How the work time varies around its average.",
+    group: Param::SERVERS,
 };

@@ -4,7 +4,7 @@ use faultline_kit::breaker::{Settings, WindowKind};
 use faultline_kit::params;
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
 use faultline_kit::{Param, SWITCH, seeded_bug};
-use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, phrase};
+use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, msg, phrase};
 
 use super::retries::{Outermost, Retries};
 use super::variants::Flaw;
@@ -42,34 +42,34 @@ params! {
         call_timeout: Span =
             Param::of("call_timeout_ms", "Call timeout", "ms", (1, 600_000), 500).live();
         /// How long an open breaker rejects all calls. As printed: timeout, which is 60000 ms in the course.
-        open_for: Span = Param::of("open_ms", "Stays open for", "ms", (10, 600_000), 1_000).live();
+        open_for: Span = Param::of("open_ms", "Stays open for", "ms", (10, 600_000), 1_000).group(msg!("Recovery")).live();
         /// Doubles the open time whenever the probes fail, up to 16 times the initial wait.
-        grows: bool = Param::words("open_grows", "Open time grows", SWITCH, 0).live();
+        grows: bool = Param::words("open_grows", "Open time grows", SWITCH, 0).group(msg!("Recovery")).live();
         /// Whether the breaker becomes half-open with the next call after the wait, or by a timer.
-        automatic: bool = Param::words("half_opens", "Becomes half-open", &["lazily", "by-itself"], 0);
+        automatic: bool = Param::words("half_opens", "Becomes half-open", &["lazily", "by-itself"], 0).group(msg!("Recovery"));
         /// How many calls may test whether the service works again. The printed code has no limit.
-        permits: u32 = Param::of("permits", "Calls permitted while half-open", "calls", (1, 100), 3).live();
+        permits: u32 = Param::of("permits", "Calls permitted while half-open", "calls", (1, 100), 3).group(msg!("Recovery")).live();
         /// Maximum number of calls per request, including the first. 1: the gateway does not retry. The printed code
         /// never retries.
-        attempts: u32 = Param::of("attempts", "Attempts", "", (1, 10), 1).live();
+        attempts: u32 = Param::of("attempts", "Attempts", "", (1, 10), 1).group(msg!("Retries")).live();
         /// Retries outermost: the breaker counts every attempt. Breaker outermost: it counts each
         /// request once, however many attempts there are.
-        outermost: Outermost = Param::words("outermost", "Outermost", Outermost::WORDS, 0);
+        outermost: Outermost = Param::words("outermost", "Outermost", Outermost::WORDS, 0).group(msg!("Retries"));
         /// How long the gateway waits before a retry.
         retry_after: Span =
-            Param::of("retry_ms", "Wait before a retry", "ms", (1, 60_000), 50).live();
+            Param::of("retry_ms", "Wait before a retry", "ms", (1, 60_000), 50).group(msg!("Retries")).live();
         /// Whether a call that the breaker rejects is retried like one that failed.
         retry_rejected: bool =
-            Param::words("retry_rejected", "Retry rejected calls", SWITCH, 0).live();
+            Param::words("retry_rejected", "Retry rejected calls", SWITCH, 0).group(msg!("Retries")).live();
         /// How many services call each other in a chain. The last one does the work, and the others
         /// wait for it.
         layers: u8 = params::LAYERS;
         /// How long a user waits for an answer.
         user_timeout: Span =
-            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 1_000).live();
+            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 1_000).group(Param::USERS).live();
         /// How many calls the gateway can wait for at the same time.
         gateway_threads: u32 =
-            Param::of("gateway_threads", "Gateway threads", "", (1, 1_000), 50).live();
+            Param::of("gateway_threads", "Gateway threads", "", (1, 1_000), 50).group(Param::SERVERS).live();
         /// How many requests the service works on at the same time.
         threads: u32 = params::THREADS;
         /// How many requests may wait for a thread. When the queue is full, the next one is

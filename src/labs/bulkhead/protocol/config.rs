@@ -43,7 +43,7 @@ params! {
                 .live();
         /// How long a user waits for an answer.
         user_timeout: Span =
-            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 3_000).live();
+            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 3_000).group(Param::USERS).live();
         /// Average time that the service works on a request.
         work_time: Span = Param { default: 100, ..params::WORK_MS };
         /// How the work time varies around its average.

@@ -59,9 +59,9 @@ params! {
         retry_jitter: Span =
             Param::of("retry_jitter_ms", "Retry jitter", "ms", (0, 10_000), 200).live();
         /// The minimum delay of a message.
-        latency_min: Span = Param::of("latency_ms_min", "Shortest latency", "ms", (0, 10_000), 5);
+        latency_min: Span = Param::of("latency_ms_min", "Shortest latency", "ms", (0, 10_000), 5).group(Param::LINKS);
         /// The maximum delay of a message. The round trip of an ELECTION and its OK takes up to twice this delay.
-        latency_max: Span = Param::of("latency_ms_max", "Longest latency", "ms", (0, 10_000), 15);
+        latency_max: Span = Param::of("latency_ms_max", "Longest latency", "ms", (0, 10_000), 15).group(Param::LINKS);
         /// 1: a node leads only while a majority of all nodes acknowledges it. Bully itself does not
         /// require this.
         quorum: bool = Param::of("quorum", "Quorum", "", (0, 1), 0);

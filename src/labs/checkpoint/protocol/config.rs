@@ -27,7 +27,7 @@ params! {
         /// How many branches the bank has.
         branches: u8 = Param::of("branches", "Branches", "", (2, 5), 3);
         /// The time between a branch's transfers.
-        transfer: Span = Param::of("transfer_ms", "Transfer interval", "ms", (10, 60_000), 300).live();
+        transfer: Span = Param::of("transfer_ms", "Transfer interval", "ms", (10, 60_000), 300).group(Param::USERS).live();
         /// The working time between two checkpoints.
         interval: Span = Param::of("interval_s", "Save every", "s", (1, 36_000), 60).live();
         /// How long it takes to write a checkpoint. The worker does no other work meanwhile.

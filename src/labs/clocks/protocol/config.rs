@@ -36,9 +36,9 @@ params! {
         /// How often each phone asks the others for posts that it has missed.
         sync: Span = Param::of("sync_ms", "Repair every", "ms", (500, 60_000), 4_000);
         /// How long a message takes to arrive.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (10, 2_000), 400);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (10, 2_000), 400).group(Param::LINKS);
         /// The share of messages that the network loses.
-        loss: Ppm = Param::of("loss_percent", "Message loss", "%", (0, 50), 0);
+        loss: Ppm = Param::of("loss_percent", "Message loss", "%", (0, 50), 0).group(Param::LINKS);
     }
 }
 

@@ -31,7 +31,7 @@ params! {
         /// How long a node waits for a vote, a decision or an acknowledgement.
         timeout: Span = Param::of("timeout_ms", "Timeout", "ms", (100, 60_000), 1_000).live();
         /// How long a message takes to arrive.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 1_000), 200);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 1_000), 200).group(Param::LINKS);
         /// The pause between two transfers.
         pause: Span = Param::of("pause_ms", "Pause between transfers", "ms", (100, 60_000), 3_000).live();
         is_manual: bool = faultline_kit::NETWORK;

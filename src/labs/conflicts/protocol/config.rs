@@ -34,10 +34,10 @@ params! {
         contract: Contract = Param::words("contract", "Promised consistency", Contract::WORDS, 0);
         /// Anna and Ben take turns to send a request at this interval. With 0, they act only on command. After you make a
         /// change for one of them, that client only reads.
-        shop: Span = Param::of("shop_ms", "Request every", "ms", (0, 60_000), 2_000);
+        shop: Span = Param::of("shop_ms", "Request every", "ms", (0, 60_000), 2_000).group(Param::USERS);
         /// How often a replica sends its state to the other one, even if nothing has changed.
         sync: Span = Param::of("sync_ms", "Synchronize every", "ms", (100, 10_000), 1_000).live();
         /// The delay of each message.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 200), 50);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 200), 50).group(Param::LINKS);
     }
 }

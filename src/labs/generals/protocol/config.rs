@@ -21,7 +21,7 @@ params! {
         /// The order that the commander gives.
         order: Order = Param::words("order", "The order is", Order::WORDS, 0).live();
         /// The time that a messenger needs to deliver a message.
-        latency: Span = Param::of("latency_ms", "A messenger takes", "ms", (1, 2_000), 250);
+        latency: Span = Param::of("latency_ms", "A messenger takes", "ms", (1, 2_000), 250).group(Param::LINKS);
         /// The pause between two battles.
         pause: Span = Param::of("pause_ms", "Next battle after", "ms", (500, 60_000), 2_000);
         /// Maximum number of generals in this run.

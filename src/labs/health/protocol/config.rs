@@ -40,7 +40,7 @@ params! {
         eject: Span = Param::of("eject_ms", "Ejected for", "ms", (10, 600_000), 1_000).live();
         /// How often the client requests a page. Every second page needs the database; the others
         /// are cached.
-        request: Span = Param::of("request_ms", "Request interval", "ms", (1, 60_000), 25).live();
+        request: Span = Param::of("request_ms", "Request interval", "ms", (1, 60_000), 25).group(Param::USERS).live();
         /// How long a server takes to start.
         start: Span = Param::of("start_ms", "Start time", "ms", (1, 60_000), 100);
         /// How long a starting server may take to give its first answer before missing answers count. Never less than
@@ -54,10 +54,10 @@ params! {
         /// The loss and latency of every link.
         network: Network = Network::LOSS, Network::LATENCY_MIN, Network::LATENCY_MAX;
         /// Whether the module requests is imported. The printed code uses it without importing it.
-        requests: bool = Param::words("requests", "As printed: import requests", SWITCH, 1);
+        requests: bool = Param::words("requests", "As printed: import requests", SWITCH, 1).group(Param::USERS);
         /// Whether the method check_business_logic exists. The printed code calls it without
         /// defining it.
-        business: bool = Param::words("business", "As printed: check_business_logic", SWITCH, 1);
+        business: bool = Param::words("business", "As printed: check_business_logic", SWITCH, 1).group(Param::USERS);
     }
 }
 

@@ -28,7 +28,7 @@ params! {
         /// How long a round may take before its agent gives it up.
         timeout: Span = Param::of("timeout_ms", "Timeout", "ms", (200, 5_000), 1_000);
         /// How long a message takes to arrive.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (10, 500), 100);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (10, 500), 100).group(Param::LINKS);
         is_manual: bool = faultline_kit::NETWORK;
     }
 }

@@ -11,7 +11,7 @@ params! {
         /// The number of replicas. Fewer than a third may lie: one out of 4, 5 or 6, and two out of 7.
         nodes: u64 = Param::of("nodes", "Replicas", "", (4, 7), 4);
         /// The number of clients. Each has one request in progress at a time.
-        clients: u8 = Param::of("clients", "Clients", "", (1, 2), 2);
+        clients: u8 = Param::of("clients", "Clients", "", (1, 2), 2).group(Param::USERS);
         /// How long a client waits after a reply before it sends its next request.
         pause: Span = Param::of("pause_ms", "Next request after", "ms", (100, 60_000), 4_000).live();
         /// How long a replica waits for a request to be executed before it asks for a new primary, and how long a
@@ -19,7 +19,7 @@ params! {
         /// primary that does not help.
         timeout: Span = Param::of("timeout_ms", "Timeout", "ms", (100, 60_000), 2_000).live();
         /// The delay of each message.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 1_000), 200);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 1_000), 200).group(Param::LINKS);
         /// The number of requests after which the replicas compare their state and discard the older log entries.
         checkpoint: u64 = Param::of("checkpoint_every", "Checkpoint every", "requests", (1, 20), 5);
     }

@@ -8,7 +8,7 @@ use faultline_kit::detection::watch::{ALL_DETECTORS, Detector, Thresholds, Watch
 use faultline_kit::jobs::{self, Jobs};
 use faultline_kit::params;
 use faultline_kit::{Param, SWITCH};
-use faultline_sim::{Phrase, Span, phrase, tr};
+use faultline_sim::{Phrase, Span, msg, phrase, tr};
 
 use super::node::ServerSet;
 use super::variants::Flaw;
@@ -19,7 +19,7 @@ params! {
         /// The number of servers that store the log. A majority is more than half of them.
         nodes: u8 = Param::of("nodes", "Servers", "", (3, 25), 5);
         /// The number of clients that read from and write to the store.
-        clients: u8 = Param::of("clients", "Clients", "", (0, 4), 2);
+        clients: u8 = Param::of("clients", "Clients", "", (0, 4), 2).group(Param::USERS);
         /// A follower that hears nothing from a leader waits at least this long before it starts an
         /// election.
         election_min: Span = Param::of(
@@ -37,66 +37,66 @@ params! {
         heartbeat: Span =
             Param::of("heartbeat_ms", "Heartbeat interval", "ms", (1, 10_000), 50).live();
         /// The minimum delay of a message.
-        latency_min: Span = Param::of("latency_ms_min", "Shortest latency", "ms", (0, 10_000), 5);
+        latency_min: Span = Param::of("latency_ms_min", "Shortest latency", "ms", (0, 10_000), 5).group(Param::LINKS);
         /// The maximum delay of a message.
-        latency_max: Span = Param::of("latency_ms_max", "Longest latency", "ms", (0, 10_000), 15);
+        latency_max: Span = Param::of("latency_ms_max", "Longest latency", "ms", (0, 10_000), 15).group(Param::LINKS);
         /// The maximum number of entries that a leader sends in one message.
-        batch_max: u64 = Param::of("batch_max", "Entries per message", "", (1, 64), 64).live();
+        batch_max: u64 = Param::of("batch_max", "Entries per message", "", (1, 64), 64).group(msg!("Extensions")).live();
         /// 1: clients send requests by themselves. 0: they send only what you tell them to.
-        load: bool = Param::of("load", "Automatic requests", "", (0, 1), 1);
+        load: bool = Param::of("load", "Automatic requests", "", (0, 1), 1).group(Param::USERS);
         /// The average time between an answer and the client's next request.
-        think: Span = Param::of("think_ms", "Think time", "ms", (0, 60_000), 500).live();
+        think: Span = Param::of("think_ms", "Think time", "ms", (0, 60_000), 500).group(Param::USERS).live();
         /// The share of reads among the automatic requests.
-        reads_percent: u64 = Param::of("reads_percent", "Share of reads", "%", (0, 100), 50).live();
+        reads_percent: u64 = Param::of("reads_percent", "Share of reads", "%", (0, 100), 50).group(Param::USERS).live();
         /// A client that gets no answer within this time tries another server.
         client_timeout: Span =
-            Param::of("client_timeout_ms", "Client timeout", "ms", (1, 60_000), 300).live();
+            Param::of("client_timeout_ms", "Client timeout", "ms", (1, 60_000), 300).group(Param::USERS).live();
         /// With variant=as-printed: how long a server waits for the answer to one call. It does
         /// nothing else in the meantime.
         rpc_timeout: Span =
             Param::of("rpc_timeout_ms", "Call timeout", "ms", (1, 60_000), 1_000).live();
         /// A server asks whether it could win before it starts a new term (dissertation §9.6).
-        pre_vote: bool = Param::words("pre_vote", "PreVote", SWITCH, 0);
+        pre_vote: bool = Param::words("pre_vote", "PreVote", SWITCH, 0).group(msg!("Extensions"));
         /// A leader that no majority answers steps down, and servers that hear a leader do not vote
         /// (dissertation §6.2, §4.2.3).
-        check_quorum: bool = Param::words("check_quorum", "CheckQuorum", SWITCH, 0);
+        check_quorum: bool = Param::words("check_quorum", "CheckQuorum", SWITCH, 0).group(msg!("Extensions"));
         /// The command `transfer n2` makes the leader hand over to n2 (dissertation §3.10).
-        transfer: bool = Param::words("transfer", "Leadership transfer", SWITCH, 0);
+        transfer: bool = Param::words("transfer", "Leadership transfer", SWITCH, 0).group(msg!("Extensions"));
         /// A follower that rejects entries names the conflicting term and its first index, so that
         /// the leader can skip the whole term (Raft §5.3).
-        conflict_hint: bool = Param::words("conflict_hint", "Conflict hint", SWITCH, 0);
+        conflict_hint: bool = Param::words("conflict_hint", "Conflict hint", SWITCH, 0).group(msg!("Extensions"));
         /// A leader sends new entries before the earlier ones are acknowledged (dissertation
         /// §10.2.2).
-        pipeline: bool = Param::words("pipeline", "Pipelining", SWITCH, 0);
+        pipeline: bool = Param::words("pipeline", "Pipelining", SWITCH, 0).group(msg!("Extensions"));
         /// With pipelining: the maximum number of unacknowledged entries per follower.
-        window: u64 = Param::of("window", "Pipelining window", "", (1, 256), 16).live();
+        window: u64 = Param::of("window", "Pipelining window", "", (1, 256), 16).group(msg!("Extensions")).live();
         /// single: servers are added and removed one at a time (dissertation §4.1). joint: any
         /// number at once, with majorities of both the old and the new cluster (Raft §6).
-        changes: Changes = Param::words("membership", "Membership changes", Changes::WORDS, 0);
+        changes: Changes = Param::words("membership", "Membership changes", Changes::WORDS, 0).group(msg!("Membership and snapshots"));
         /// The number of servers that start outside the cluster. They are the ones with the highest numbers.
-        spares: u8 = Param::of("spares", "Spare servers", "", (0, 24), 0);
+        spares: u8 = Param::of("spares", "Spare servers", "", (0, 24), 0).group(msg!("Membership and snapshots"));
         /// Servers replace the entries that they have applied with a snapshot (Raft §7).
-        snapshots: bool = Param::words("snapshots", "Snapshots", SWITCH, 0);
+        snapshots: bool = Param::words("snapshots", "Snapshots", SWITCH, 0).group(msg!("Membership and snapshots"));
         /// With snapshots: how many entries a server applies before it takes the next snapshot.
         snapshot_every: u64 =
-            Param::of("snapshot_every", "Entries between snapshots", "", (1, 1_000), 8).live();
+            Param::of("snapshot_every", "Entries between snapshots", "", (1, 1_000), 8).group(msg!("Membership and snapshots")).live();
         /// How many items of a snapshot (a key with its value, a client's session) are sent in one
         /// message.
-        chunk_items: u64 = Param::of("chunk_items", "Items per chunk", "", (1, 64), 2).live();
+        chunk_items: u64 = Param::of("chunk_items", "Items per chunk", "", (1, 64), 2).group(msg!("Membership and snapshots")).live();
         /// log: a read is a log entry, like a write. read-index: the leader first checks with a
         /// majority that it still leads. lease: it relies on clocks instead (dissertation §6.4).
-        reads: Reads = Param::words("reads", "Reads", Reads::WORDS, 0);
+        reads: Reads = Param::words("reads", "Reads", Reads::WORDS, 0).group(msg!("Extensions"));
         /// Leases are shortened, so that they are safe as long as clocks run at most this much too
         /// fast or too slow.
         drift_percent: u64 =
-            Param::of("drift_percent", "Tolerated clock drift", "%", (0, 50), 20);
+            Param::of("drift_percent", "Tolerated clock drift", "%", (0, 50), 20).group(msg!("Extensions"));
         /// The work that the leader coordinates.
         jobs: Jobs =
             jobs::JOB, jobs::WORKERS, jobs::LEASE, jobs::FENCING, jobs::IDEMPOTENT, jobs::MONOTONIC;
         /// How a follower decides that its leader has failed: by a fixed timeout, by the expected
         /// arrival of the next heartbeat, by phi (8), or by counting late heartbeats. A random part
         /// is added in every case. There is no probe: a follower only listens.
-        detector: Detector = Param::words("detector", "Failure detector", ALL_DETECTORS, 0);
+        detector: Detector = Param::words("detector", "Failure detector", ALL_DETECTORS, 0).group(msg!("Extensions"));
         is_manual: bool = faultline_kit::NETWORK;
         is_quiet: bool = faultline_kit::QUIET;
     }

@@ -23,11 +23,11 @@ params! {
         /// The delay before the remaining replicas get a write.
         lag: Span = Param::of("lag_ms", "Replication lag", "ms", (0, 5_000), 1_500).live();
         /// How often the first client writes.
-        write: Span = Param::of("write_ms", "Write every", "ms", (20, 60_000), 2_000).live();
+        write: Span = Param::of("write_ms", "Write every", "ms", (20, 60_000), 2_000).group(Param::USERS).live();
         /// How many user writes a client sends in one message.
         batch: u64 = Param::of("batch", "Writes per message", "", (1, 1_000), 1).live();
         /// How often each client reads.
-        read: Span = Param::of("read_ms", "Read every", "ms", (20, 60_000), 2_000).live();
+        read: Span = Param::of("read_ms", "Read every", "ms", (20, 60_000), 2_000).group(Param::USERS).live();
         /// Whether a client rejects answers that are older than what it has written or read itself, and asks again.
         session: bool = Param::words("session", "Sessions", SWITCH, 0).live();
         /// Whether a client updates the outdated replicas that it finds during a read, before it uses the result. If 2R

@@ -15,7 +15,7 @@ params! {
         /// How long the client waits for a reply before it sends the request again.
         timeout: Span = Param::of("timeout_ms", "Timeout", "ms", (10, 60_000), 50).live();
         /// The delay of each message. A request and its reply take twice as long.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (0, 1_000), 10);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (0, 1_000), 10).group(Param::LINKS);
     }
 }
 

@@ -3,7 +3,7 @@
 use faultline_kit::backoff::{Backoff, BackoffPolicy, Jitter};
 use faultline_kit::path::{self, Arrivals, Capacity, Plan, Work, params, validate};
 use faultline_kit::{Param, SWITCH, budget, params, seeded_bug};
-use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, phrase};
+use faultline_sim::{Latency, LinkSettings, NodeId, Phrase, Span, msg, phrase};
 
 use super::mechanism::RetryPolicy;
 use super::variants::Flaw;
@@ -17,7 +17,7 @@ params! {
         /// Requests per second. Batch: how many are sent at once. Closed: how many users there are.
         rate: u64 = Param { default: 20, ..params::RATE };
         /// Number of services between the client and the database. Each of them is also a caller.
-        layers: u8 = Param::of("layers", "Service layers", "", (0, 3), 1);
+        layers: u8 = Param::of("layers", "Service layers", "", (0, 3), 1).group(Param::SERVERS);
         /// Who retries: only the client, or every caller on the path. As printed: every caller.
         each_layer: bool =
             Param::words("retry_at", "Who retries", &["client", "each-layer"], 0);
@@ -25,14 +25,14 @@ params! {
         /// course.
         attempts: u32 = Param::of("attempts", "Attempts", "", (0, 250), 4).live();
         /// How the wait grows from one retry to the next. As printed: exponential, without a cap.
-        backoff: Backoff = Param::words("backoff", "Backoff", Backoff::WORDS, 3).live();
+        backoff: Backoff = Param::words("backoff", "Backoff", Backoff::WORDS, 3).group(msg!("Backoff")).live();
         /// How much of the wait is random. As printed: additive, which adds up to one second.
-        jitter: Jitter = Param::words("jitter", "Jitter", Jitter::WORDS, 3).live();
+        jitter: Jitter = Param::words("jitter", "Jitter", Jitter::WORDS, 3).group(msg!("Backoff")).live();
         /// The wait before the first retry, from which later ones grow. As printed: base_delay, which is 1000 ms in the
         /// course.
-        base: Span = Param::of("base_ms", "First wait", "ms", (1, 60_000), 100).live();
+        base: Span = Param::of("base_ms", "First wait", "ms", (1, 60_000), 100).group(msg!("Backoff")).live();
         /// The limit of the backoff. Additive jitter and a server's hint can make a wait longer.
-        cap: Span = Param::of("cap_ms", "Backoff limit", "ms", (1, 600_000), 2_000).live();
+        cap: Span = Param::of("cap_ms", "Backoff limit", "ms", (1, 600_000), 2_000).group(msg!("Backoff")).live();
         /// Time limit for one call. 0: only the deadline of the whole request counts. As printed,
         /// this and the deadline must be whole seconds.
         timeout: Span =
@@ -56,26 +56,26 @@ params! {
         /// Limits the total number of retries: no limit, a share of the requests, the retry quota of the AWS SDKs, or
         /// gRPC's retry throttling.
         budget_kind: budget::BudgetKind =
-            Param::words("budget", "Retry budget", budget::BudgetKind::WORDS, 1).live();
+            Param::words("budget", "Retry budget", budget::BudgetKind::WORDS, 1).group(msg!("Retry budget")).live();
         /// Number of retries allowed per 100 requests, with the "ratio" budget.
         budget_percent: u64 =
-            Param::of("budget_percent", "Budget ratio", "%", (0, 100), 10).live();
+            Param::of("budget_percent", "Budget ratio", "%", (0, 100), 10).group(msg!("Retry budget")).live();
         /// If there is no answer after this time, send a second call and use the first answer. 0:
         /// off.
-        hedge: Span = Param::of("hedge_ms", "Hedge after", "ms", (0, 60_000), 0).live();
+        hedge: Span = Param::of("hedge_ms", "Hedge after", "ms", (0, 60_000), 0).group(msg!("Hedging")).live();
         /// Adds a second database, which receives every second attempt and all hedged calls.
-        replica: bool = Param::words("replica", "Replica", SWITCH, 0);
+        replica: bool = Param::words("replica", "Replica", SWITCH, 0).group(msg!("Hedging"));
         /// How long a full database asks callers to wait before they retry. 0: it does not ask.
-        pushback: Span = Param::of("pushback_ms", "Retry-After", "ms", (0, 60_000), 500).live();
+        pushback: Span = Param::of("pushback_ms", "Retry-After", "ms", (0, 60_000), 500).group(msg!("Backoff")).live();
         /// Whether the database recognizes a request that it has already executed. Without keys, a request that may
         /// have been executed is not retried.
         keys: bool = Param::words("keys", "Idempotency keys", SWITCH, 1);
         /// Which request is served next when a database thread is free.
         newest_first: bool =
-            Param::words("order", "Served first", &["oldest", "newest"], 0).live();
+            Param::words("order", "Served first", &["oldest", "newest"], 0).group(Param::SERVERS).live();
         /// Contended, for a batch: all clients write the same row. A client that started before the
         /// last write gets a conflict (optimistic concurrency).
-        contended: bool = Param::words("writes", "Writes", &["independent", "contended"], 0);
+        contended: bool = Param::words("writes", "Writes", &["independent", "contended"], 0).group(Param::SERVERS);
         /// How many requests the database works on at the same time.
         threads: u32 =
             Param { name: "threads", label: "Database threads", default: 10, ..params::THREADS };
@@ -90,7 +90,7 @@ params! {
         latency: Span = params::LATENCY;
         /// How much latencies vary (log-normal). 0: not at all.
         latency_percent: u32 =
-            Param::of("latency_percent", "Latency variation", "%", (0, 200), 0);
+            Param::of("latency_percent", "Latency variation", "%", (0, 200), 0).group(Param::LINKS);
         /// Closed arrivals: average time between an answer and the same user's next request.
         think: Span = params::THINK;
         /// Each request at the database uses 64 kB, whether it is running or queued. When memory is full, new requests

@@ -33,7 +33,7 @@ params! {
         /// without limit.
         tries: u64 = Param::of("tries", "Attempts per step", "", (1, 10), 2).live();
         /// How long a message takes to arrive.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 1_000), 200);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (1, 1_000), 200).group(Param::LINKS);
     }
 }
 

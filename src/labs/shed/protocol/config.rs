@@ -44,9 +44,9 @@ params! {
         interval: Span = Param::of("interval_ms", "CoDel interval", "ms", (1, 10_000), 100).live();
         /// How long a user waits for an answer.
         user_timeout: Span =
-            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 1_000).live();
+            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 1_000).group(Param::USERS).live();
         /// Share of requests that are important: classes 5 to 9.
-        important: u64 = Param::of("important_percent", "Important requests", "%", (0, 100), 56).live();
+        important: u64 = Param::of("important_percent", "Important requests", "%", (0, 100), 56).group(Param::USERS).live();
         /// Average time that the service works on a request.
         work_time: Span = Param { default: 40, ..params::WORK_MS };
         /// How the work time varies around its average.

@@ -38,7 +38,7 @@ params! {
         /// A process that has sent no heartbeat for this time is suspected to have failed.
         timeout: Span = Param::of("patience_ms", "Heartbeat timeout", "ms", (10, 120_000), 200);
         /// How often the client sends a request to each process.
-        request: Span = Param::of("request_ms", "Request interval", "ms", (5, 60_000), 50);
+        request: Span = Param::of("request_ms", "Request interval", "ms", (5, 60_000), 50).group(Param::USERS);
         /// How much more of its memory a leaking process uses with each heartbeat. At 100 % it is killed.
         leak: u64 = Param::of("leak_percent", "Leak", "% per heartbeat", (1, 100), 2).live();
         /// The loss and latency of every link.

@@ -20,7 +20,7 @@ params! {
         /// users.
         rate: u64 = Param { default: 67, ..params::RATE };
         /// Share of requests that are purchases. The others are page views.
-        buy_percent: u64 = Param::of("buy_percent", "Purchases", "%", (0, 100), 20).live();
+        buy_percent: u64 = Param::of("buy_percent", "Purchases", "%", (0, 100), 20).group(Param::USERS).live();
         /// Which feature the gateway turns off first when it has too few threads: none, the least valuable one, or the
         /// one that loses the least value per millisecond saved. The course's code never turns features off to save
         /// threads.
@@ -48,13 +48,13 @@ params! {
         trials: u32 = Param::of("trials", "Successful probes needed", "", (1, 100), 3).live();
         /// How many pages the gateway can build at the same time.
         gateway_threads: u32 =
-            Param::of("gateway_threads", "Gateway threads", "", (1, 1_000), 9).live();
+            Param::of("gateway_threads", "Gateway threads", "", (1, 1_000), 9).group(Param::SERVERS).live();
         /// After this time the wallet stops waiting for the bank and fails. The bank may still have made the charge.
         bank_timeout: Span =
             Param::of("bank_timeout_ms", "Wallet timeout", "ms", (1, 60_000), 100).live();
         /// How long a user waits for an answer.
         user_timeout: Span =
-            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 1_000).live();
+            Param::of("patience_ms", "Users wait for", "ms", (1, 600_000), 1_000).group(Param::USERS).live();
         /// How the work time varies around its average.
         work_kind: Work = Param { default: 0, ..params::WORK_KIND };
         /// How long a message takes to arrive.

@@ -84,9 +84,9 @@ params! {
         /// The number of nodes that run the program. The breaker and retry classes ignore it.
         nodes: u8 = Param::of("nodes", "Nodes", "", (1, 9), 5);
         /// The number of users or clients, in the classes that have them.
-        users: u8 = Param::of("users", "Users", "", (1, 5), 3);
+        users: u8 = Param::of("users", "Users", "", (1, 5), 3).group(Param::USERS);
         /// How long a message takes.
-        latency: Span = Param::of("latency_ms", "Latency", "ms", (0, 1_000), 10);
+        latency: Span = Param::of("latency_ms", "Latency", "ms", (0, 1_000), 10).group(Param::LINKS);
         /// Maximum random delay that is added to the latency of each message.
         jitter: Span = Param::of("jitter_ms", "Jitter", "ms", (0, 1_000), 0);
         /// How long a call waits for its answer before it raises a TimeoutError.
