@@ -25,8 +25,8 @@ pub(crate) struct Canvas<'a> {
     pub part_bounds: Vec<PartBounds>,
     /// The cut links that the picture already shows.
     pub shown_cuts: Vec<(NodeId, NodeId)>,
-    /// The centres of the marks on cut links, which streams must not cover.
-    pub cut_marks: Vec<Point>,
+    /// The marks on cut links, which streams must not cover.
+    pub cut_marks: Vec<DrawnLink>,
     /// The nodes on either side of a line that the lab has drawn through a partition.
     pub rift: [Vec<NodeId>; 2],
     /// The areas of the texts, which labels must not cover.

@@ -13,6 +13,7 @@ use crate::{Point, zigzag};
 pub(crate) struct Cut {
     pub forward: bool,
     pub backward: bool,
+    ends: Option<(NodeId, NodeId)>,
     /// Whether the node at either end is down, so that the other direction does not work either.
     has_dead_end: bool,
 }
@@ -23,6 +24,7 @@ impl Cut {
         Cut {
             forward: scene.is_cut(from, to),
             backward: scene.is_cut(to, from),
+            ends: Some((from, to)),
             has_dead_end: is_down(from) || is_down(to),
         }
     }
@@ -47,19 +49,23 @@ impl Canvas<'_> {
         cut
     }
 
+    /// Returns the centre of each mark on a cut link.
+    pub(crate) fn cut_centres(&self) -> impl Iterator<Item = Point> {
+        self.cut_marks.iter().map(|(_, line)| point_along(line, 0.5).0)
+    }
+
     /// Draws a jagged line across the middle of a path, `reach` to each side. A one-way cut blocks one side, where a red
     /// arrow runs into it, and a green arrow passes on the other side unless a node is down.
     pub(crate) fn draw_cut(&mut self, path: &[Point], cut: Cut, reach: f64) {
-        if !cut.is_any() {
-            return;
-        }
+        let Some(ends) = cut.ends.filter(|_| cut.is_any()) else { return };
 
         let (middle, Point { x, y }) = point_along(path, 0.5);
-        self.cut_marks.push(middle);
         let unit = self.scaled(if cut.forward { reach } else { -reach });
         let at = |along: f64, across: f64| {
             middle.moved(unit * (x * along - y * across), unit * (y * along + x * across))
         };
+        self.cut_marks.push((ends, vec![at(0.0, 1.0), at(0.0, -1.0)]));
+
         let is_one_way = cut.forward != cut.backward;
         let end = at(0.0, if is_one_way { 0.0 } else { -1.0 });
         let line = zigzag(at(0.0, 1.0), end, self.scaled(4.0));

@@ -202,6 +202,7 @@ impl<'a> Layout<'a> {
             marks: canvas.marks,
             touches: canvas.click_targets,
             links: canvas.links,
+            cut_marks: canvas.cut_marks,
             room,
             grain: PictureScale { dot: style.scaled(SLOT_SIZE), flat: room.0 / room.1 },
             needed_height: size.1,

@@ -21,6 +21,14 @@ impl Point {
         (dx * dx + dy * dy).sqrt()
     }
 
+    /// Returns the distance to the nearest point of a line segment.
+    pub fn distance_to_segment(self, (start, end): (Point, Point)) -> f64 {
+        let (dx, dy) = (end.x - start.x, end.y - start.y);
+        let along = (self.x - start.x) * dx + (self.y - start.y) * dy;
+        let share = along / (dx * dx + dy * dy).max(f64::EPSILON);
+        self.distance(start.towards(end, share.clamp(0.0, 1.0)))
+    }
+
     /// Returns the point at the fraction `share` of the way to `other`.
     pub fn towards(self, other: Point, share: f64) -> Point {
         Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }

@@ -35,6 +35,12 @@ impl Layout {
         self.pick(0.68, 0.9, 0.9)
     }
 
+    /// Returns the least height at which a whole sheet of this width needs no zoom.
+    pub fn least_height(width: f64) -> f64 {
+        let layout = Layout::best_for((width, f64::INFINITY), &|it| Some(it.size()));
+        layout.size().1 * layout.least_scale()
+    }
+
     /// Returns the first layout that fits the room, or else the one that comes closest. `size_of` gives the size of a
     /// layout's content, if it has any.
     pub(crate) fn best_for(

@@ -83,3 +83,4 @@ pub use render::fit_drawing_to_area;
 pub use shapes::{arc_points, bezier_points, path_length, point_along, s_curve};
 pub use sheet::{Brush, Sheet, TextStyle, bold, fill, regular, stroke};
 pub use subject::{Subject, drawing, subject_of};
+pub use targets::nearest_link;

@@ -30,6 +30,8 @@ pub struct Picture {
     pub areas: Vec<(Key, Rect)>,
     /// The connections that a click selects. A link can have several paths.
     pub links: Vec<DrawnLink>,
+    /// The line of each mark across a cut link. A click on it selects that link too.
+    pub cut_marks: Vec<DrawnLink>,
     pub(crate) is_upright: bool,
 }
 
@@ -37,6 +39,11 @@ pub struct Picture {
 pub type DrawnLink = ((NodeId, NodeId), Vec<Point>);
 
 impl Picture {
+    /// Returns the lines near which a click selects a link; see [`nearest_link`](crate::nearest_link).
+    pub fn link_lines(&self) -> Vec<DrawnLink> {
+        [&self.links[..], &self.cut_marks].concat()
+    }
+
     /// Returns an empty picture that fills an area of this size.
     pub fn blank(room @ (width, height): (f64, f64)) -> Picture {
         Picture {
@@ -50,6 +57,7 @@ impl Picture {
             zoom: 1.0,
             areas: Vec::new(),
             links: Vec::new(),
+            cut_marks: Vec::new(),
             is_upright: false,
         }
     }
@@ -87,6 +95,14 @@ impl Target {
     /// Returns a target without smaller areas inside it.
     pub fn new(key: Key, area: Rect, action: &ClickAction, words: String) -> Target {
         Target { key, area, action: action.clone(), words, within: Vec::new() }
+    }
+
+    /// Returns whether this is a node so large that the links that cross it lie above it. A smaller one needs all of
+    /// its area.
+    pub fn is_card(&self) -> bool {
+        const CARD_SIDE_MIN: f64 = 160.0;
+        matches!(self.action, ClickAction::Node(_))
+            && self.area.width().min(self.area.height()) >= CARD_SIDE_MIN
     }
 
     /// Returns the action for a click at `point`, which is relative to the area's top left corner. If the area contains

@@ -124,8 +124,7 @@ impl Canvas<'_> {
 
         let pill = pills.into_iter().find(|(text, _)| {
             let area = self.pill_area(at, text, !is_queued);
-            let hides_cut =
-                self.cut_marks.iter().any(|cut| Rect::around(*cut, 6.0).overlaps(&area));
+            let hides_cut = self.cut_centres().any(|cut| Rect::around(cut, 6.0).overlaps(&area));
             self.is_area_free(area) && !(hides_cut && (is_doomed || is_queued))
         });
 

@@ -81,7 +81,7 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
         scale_shape(&mut mark.ink, scale);
     }
 
-    for point in canvas.links.iter_mut().flat_map(|(_, path)| path) {
+    for point in canvas.links.iter_mut().chain(&mut canvas.cut_marks).flat_map(|(_, path)| path) {
         *point = origin.moved(point.x * scale, point.y * scale);
     }
     for target in &mut canvas.click_targets {
@@ -96,6 +96,7 @@ pub(crate) fn render(lab: &Lab, scene: &Scene, room: (f64, f64), is_playing: boo
         marks: canvas.marks,
         touches: canvas.click_targets,
         links: canvas.links,
+        cut_marks: canvas.cut_marks,
         room,
         grain: PictureScale { dot: SLOT_SIZE * scale, flat: room.0 / room.1 },
         needed_height: views.height_range(room.0).0,

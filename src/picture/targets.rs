@@ -1,9 +1,26 @@
-//! Keeps a picture's click targets large enough for a finger (WCAG 2.5.8).
+//! Keeps a picture's click targets large enough for a finger (WCAG 2.5.8), and finds the link that a click means.
 
+use faultline_sim::NodeId;
 use faultline_sim::stage::ClickAction;
 
-use crate::Rect;
 use crate::mark::Target;
+use crate::{DrawnLink, Point, Rect, point_along};
+
+/// Lines that are this close to each other are equally near to a click, in pixels.
+const SAME_DISTANCE: f64 = 1.0;
+
+/// Returns the link whose line is nearest to a point. Where lines cross or coincide, the one whose middle is nearest wins.
+pub fn nearest_link(lines: &[DrawnLink], at: Point) -> Option<(NodeId, NodeId)> {
+    let distance = |(_, path): &DrawnLink| {
+        let distances = path.array_windows().map(|[a, b]| at.distance_to_segment((*a, *b)));
+        distances.fold(f64::INFINITY, f64::min)
+    };
+    let least = lines.iter().map(distance).fold(f64::MAX, f64::min);
+
+    let to_middle = |(_, path): &&DrawnLink| point_along(path, 0.5).0.distance(at);
+    let nearest = lines.iter().filter(|it| distance(it) <= least + SAME_DISTANCE);
+    nearest.min_by(|a, b| to_middle(a).total_cmp(&to_middle(b))).map(|(ends, _)| *ends)
+}
 
 /// Minimum width and height of a click target on screen, in CSS pixels. WCAG requires 24; the extra pixel allows for
 /// rounded positions.

@@ -70,6 +70,17 @@ impl Board {
         self.nodes.iter().rfind(|(_, area)| area.overlaps(&point)).map(|(node, _)| *node)
     }
 
+    /// Returns whether the picture shows the crack of a split.
+    pub fn has_crack(&self) -> bool {
+        !self.cracks.is_empty()
+    }
+
+    /// Returns the node that a drag from a point picks up. Only a picture of the network has sides to carry it to.
+    /// Elsewhere the nodes are cards, on which a stroke may begin.
+    pub fn pick(&self, scene: &Scene, point: Point) -> Option<NodeId> {
+        self.node_at(point).filter(|_| scene.shows_network())
+    }
+
     /// Returns what a drag along a path does, if anything. It moves the node that it has `picked` up, or else it cuts.
     pub fn read(
         &self,

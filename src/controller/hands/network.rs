@@ -17,17 +17,23 @@ pub fn sides(scene: &Scene) -> Vec<Vec<NodeId>> {
 }
 
 /// Divides nodes into the sides that are cut off from each other. A client passes nothing on, so it joins no sides: it
-/// belongs to the side with the most servers that it can reach.
+/// belongs to the side with the most servers that it can reach, preferably in both directions.
 pub fn sides_of(scene: &Scene, nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
     let (clients, servers): (Vec<NodeId>, Vec<NodeId>) =
         nodes.iter().partition(|it| is_client(scene, **it));
     let mut sides = connected_groups(scene, &servers);
     let mut stranded = Vec::new();
     for client in clients {
-        let is_reached = |node: &NodeId| servers.contains(node) && !scene.is_severed(client, *node);
-        match sides.iter_mut().rfind(|side| side.iter().any(is_reached)) {
-            Some(side) => side.push(client),
-            None => stranded.push(client),
+        let open_directions = |side: &Vec<NodeId>| {
+            let open = |node: &NodeId| {
+                usize::from(!scene.is_cut(client, *node))
+                    + usize::from(!scene.is_cut(*node, client))
+            };
+            side.iter().filter(|it| servers.contains(it)).map(open).max().unwrap_or_default()
+        };
+        match sides.iter_mut().max_by_key(|side| open_directions(side)) {
+            Some(side) if open_directions(side) > 0 => side.push(client),
+            _ => stranded.push(client),
         }
     }
 
@@ -74,11 +80,48 @@ pub fn separate(scene: &Scene, groups: &[Vec<NodeId>], moved: Option<NodeId>) ->
     }
 
     let kept = scene.links.iter().filter(|link| link.cut && is_inside(link) && !has_moved(link));
+    let heals = moved.map(|it| open_direction(scene, groups, it)).unwrap_or_default();
     let way = |groups: Vec<Vec<NodeId>>| {
         let cuts = kept.clone().map(|link| Input::Cut(link.from, link.to));
-        [Input::Partition(groups)].into_iter().chain(cuts).collect()
+        [Input::Partition(groups)].into_iter().chain(cuts).chain(heals.clone()).collect()
     };
     vec![way(groups.to_vec()), way(groups.iter().rev().cloned().collect())]
+}
+
+/// Returns the inputs that keep a split one-way, if it was before a node `moved` to give these groups.
+fn open_direction(scene: &Scene, groups: &[Vec<NodeId>], moved: NodeId) -> Vec<Input> {
+    let [one, other] = groups else { return Vec::new() };
+    let server =
+        |group: &[NodeId]| group.iter().copied().find(|it| *it != moved && !is_client(scene, *it));
+    let cuts =
+        server(one).zip(server(other)).map(|(a, b)| (scene.is_cut(a, b), scene.is_cut(b, a)));
+
+    let (from, to) = match cuts {
+        Some((false, true)) => (one, other),
+        Some((true, false)) => (other, one),
+        _ => return Vec::new(),
+    };
+    directions(from, to).map(|(from, to)| Input::Heal(from, to)).collect()
+}
+
+/// Lets messages pass from one group to another, and none the other way, on the links that are cut in any direction.
+pub fn one_way(scene: &Scene, from: &[NodeId], to: &[NodeId]) -> Vec<Input> {
+    let cuts = directions(to, from).filter(|(a, b)| !scene.is_cut(*a, *b) && scene.is_cut(*b, *a));
+    let heals = directions(from, to).filter(|(a, b)| scene.is_cut(*a, *b));
+    cuts.map(|(a, b)| Input::Cut(a, b)).chain(heals.map(|(a, b)| Input::Heal(a, b))).collect()
+}
+
+/// Makes a one-way split an ordinary one. A client that reaches both sides keeps its links.
+pub fn both_ways(scene: &Scene, sides: &[Vec<NodeId>]) -> Ways {
+    let has_cut = |node: &NodeId| {
+        scene.links.iter().any(|it| it.cut && (node.covers(it.from) || node.covers(it.to)))
+    };
+    let groups = sides.iter().map(|side| side.iter().copied().filter(has_cut).collect());
+    separate(scene, &groups.collect::<Vec<_>>(), None)
+}
+
+fn directions(from: &[NodeId], to: &[NodeId]) -> impl Iterator<Item = (NodeId, NodeId)> {
+    from.iter().flat_map(move |a| to.iter().map(move |b| (*a, *b)))
 }
 
 /// Returns the sides after a node has moved to the one with this index, or else to a new one. The smallest is first.

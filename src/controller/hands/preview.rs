@@ -43,7 +43,7 @@ impl Board {
                 }
             }
             Some(NetworkChange::Split(sides) | NetworkChange::Move(_, sides)) => {
-                self.draw_sides(&mut marks, (lab, scene), sides)
+                self.draw_sides(&mut marks, (lab, scene), sides, picked)
             }
             None => {}
         }
@@ -70,13 +70,19 @@ impl Board {
         marks.all
     }
 
-    /// Outlines each node in the colour of its side, and labels the side.
-    fn draw_sides(&self, marks: &mut Marks, (lab, scene): (&Lab, &Scene), sides: &[Vec<NodeId>]) {
+    /// Outlines each node in the colour of its side, and labels the side. A `carried` node is not yet where its side is.
+    fn draw_sides(
+        &self,
+        marks: &mut Marks,
+        (lab, scene): (&Lab, &Scene),
+        sides: &[Vec<NodeId>],
+        carried: Option<NodeId>,
+    ) {
         let servers = |side: &Vec<NodeId>| side.iter().filter(|it| !is_client(scene, **it)).count();
         let total: usize = sides.iter().map(servers).sum();
         for ((number, side), colours) in (0..).zip(sides).zip(SIDE_COLOURS.into_iter().cycle()) {
-            let areas = side.iter().map(|node| self.area_of(*node).inset(-7.0));
-            for area in areas.clone() {
+            let outline = |node: &NodeId| self.area_of(*node).inset(-7.0);
+            for area in side.iter().map(outline) {
                 marks.part(Key("side", number)).rect(
                     area,
                     22.0,
@@ -95,6 +101,7 @@ impl Board {
                     (false, _) => size,
                 };
 
+            let areas = side.iter().filter(|it| Some(**it) != carried).map(outline);
             let Some(lowest) = areas.max_by(|a, b| a.bottom.total_cmp(&b.bottom)) else { continue };
             self.draw_label(
                 marks.part(Key("side label", number)),

@@ -10,7 +10,9 @@ use faultline_sim::{
 };
 
 use super::Limits;
-use super::network::{Ways, cut_link, heal, is_client, separate, sides, with_node_moved};
+use super::network::{
+    Ways, both_ways, cut_link, heal, is_client, one_way, separate, sides, with_node_moved,
+};
 use crate::{Selection, join_phrases};
 
 /// Maximum number of a lab's own verbs on a node.
@@ -260,11 +262,15 @@ impl List<'_> {
         let names: Vec<String> = servers.map(|it| self.session.lab().node_name(*it)).collect();
         let nodes = join_phrases(&names.iter().map(String::as_str).collect::<Vec<_>>());
 
-        let out = heal(scene, |link| is_across(link) && smallest.contains(&link.from));
-        let back = heal(scene, |link| is_across(link) && smallest.contains(&link.to));
-        for (label, ways) in
-            [(tr!("One way: only from {nodes}"), out), (tr!("One way: only to {nodes}"), back)]
-        {
+        let others = sides[1..].concat();
+        let out = (tr!("One way: only from {nodes}"), smallest, &others);
+        let back = (tr!("One way: only to {nodes}"), &others, smallest);
+        for (label, from, to) in [out, back] {
+            // The direction that is already chosen offers to undo that.
+            let (label, ways) = match one_way(scene, from, to) {
+                none if none.is_empty() => (tr!("Cut both ways").into(), both_ways(scene, &sides)),
+                inputs => (label, vec![inputs]),
+            };
             self.add_ways(VerbKind::Other, &label, label.clone(), ways);
         }
     }

@@ -19,9 +19,13 @@ const FALLBACK_RADIUS: f64 = 11.0;
 /// A less preferred arrangement is chosen only if its nodes are larger than those of the preferred arrangement by more
 /// than this factor.
 const RADIUS_GAIN_TO_SWITCH_ARRANGEMENT: f64 = 1.2;
-/// The maximum ratio of the ring's width to its height. The limit does not apply if the stage is so flat that the ring
-/// needs the stage's full width.
-const RING_ASPECT_RATIO_MAX: f64 = 1.22;
+/// A less preferred round ring is chosen if its nodes are further apart by more than this factor: with the same
+/// captions, and with shorter ones.
+const SPACING_GAINS_TO_SWITCH_RING: (f64, f64) = (1.1, 1.22);
+/// The maximum ratios of a round ring's width to its height, and of its height to its width.
+const ROUND_RATIOS_MAX: (f64, f64) = (1.08, 1.08);
+/// The same for a large cluster, and for one side of a partition.
+const CROWDED_RATIOS_MAX: (f64, f64) = (1.22, 1.6);
 
 /// With more peers than this, only links that are cut or altered are drawn.
 const MAX_PEERS_WITH_ALL_LINKS_DRAWN: usize = 20;
@@ -36,7 +40,7 @@ enum Arrangement {
     /// All members on an ellipse.
     Ring(CaptionPlacement, RingShape),
     /// Like `Ring`, with the clients in the two lower corners instead of a row of their own.
-    RingBetweenClients,
+    RingBetweenClients(RingShape),
     /// One column for each tier, from left to right.
     Columns,
     /// Like `Columns`, with long columns split into several.
@@ -63,7 +67,7 @@ enum CaptionPlacement {
 /// The shape of the ring, and the spacing of the nodes on it.
 #[derive(Clone, Copy, PartialEq)]
 enum RingShape {
-    /// Equal angles, on an ellipse whose aspect ratio is at most [`RING_ASPECT_RATIO_MAX`].
+    /// Equal angles, on an ellipse within [`ROUND_RATIOS_MAX`].
     Round,
     /// Equal arc lengths, on an ellipse as wide as the stage.
     Wide,
@@ -71,11 +75,13 @@ enum RingShape {
     Flat,
 }
 
-const RING_ARRANGEMENTS: [Arrangement; 8] = [
+const ROUND_RINGS: [Arrangement; 4] = [
     Arrangement::Ring(CaptionPlacement::BesideExceptAtSides, RingShape::Round),
     Arrangement::Ring(CaptionPlacement::BesideExceptAtPoles, RingShape::Round),
     Arrangement::Ring(CaptionPlacement::Beside, RingShape::Round),
     Arrangement::Ring(CaptionPlacement::AboveOrBelow, RingShape::Round),
+];
+const FLAT_RINGS: [Arrangement; 4] = [
     Arrangement::Ring(CaptionPlacement::Beside, RingShape::Flat),
     Arrangement::Ring(CaptionPlacement::AboveOrBelow, RingShape::Flat),
     Arrangement::Ring(CaptionPlacement::Beside, RingShape::Wide),
@@ -106,16 +112,13 @@ fn candidate_arrangements(
         return vec![Arrangement::Columns, Arrangement::FoldedColumns, Arrangement::Rows];
     }
 
-    // Logs below the ring leave little height for a row of clients.
-    let has_logs_below = placement::log_area(structure, size, unit).is_some_and(|it| it.top > 0.0);
-    let uses_corners = has_logs_below
+    // A narrow stage has little height for a row of clients.
+    let uses_corners = placement::has_clients_below(structure, size, unit)
         && structure.partition_sides.is_empty()
         && (1..=2).contains(&structure.clients.len());
-    uses_corners
-        .then_some(Arrangement::RingBetweenClients)
-        .into_iter()
-        .chain(RING_ARRANGEMENTS)
-        .collect()
+    let [round, flat] = [RingShape::Round, RingShape::Flat]
+        .map(|shape| uses_corners.then_some(Arrangement::RingBetweenClients(shape)));
+    round.into_iter().chain(ROUND_RINGS).chain(flat).chain(FLAT_RINGS).collect()
 }
 
 fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> Option<Ring> {
@@ -125,49 +128,81 @@ fn fitting_layout(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> O
     let few =
         if members > SMALL_CLUSTER_NODES_MAX { pairs / LINKS_PER_ALLOWED_CROSSING } else { 0 };
 
+    // A large round ring is worth shorter captions, so the two levels with two lines compete.
+    let levels: [&[Detail]; 4] =
+        [&[Detail::Full, Detail::Belief], &[Detail::Words], &[Detail::Bare], &[Detail::Dots]];
+    let styles = candidate_arrangements(structure, size, unit);
     let mut found = Vec::new();
-    for detail in [Detail::Full, Detail::Belief, Detail::Words, Detail::Bare, Detail::Dots] {
-        let fitting = candidate_arrangements(structure, size, unit)
-            .into_iter()
-            .map(|style| largest_layout(structure, style, detail, size, unit));
-        found.push(fitting.flatten().collect::<Vec<_>>());
+    for details in levels {
+        let fitting = details.iter().flat_map(|detail| {
+            styles.iter().filter_map(|style| largest_layout(structure, *style, *detail, size, unit))
+        });
+        found.push(fitting.collect::<Vec<_>>());
         if let Some(ring) = choose_layout(&found, few) {
             return Some(ring);
         }
     }
 
-    let fewest = found.iter().flatten().map(|(_, over)| *over).min()?;
+    let fewest = found.iter().flatten().map(|it| it.crossings).min()?;
     choose_layout(&found, fewest)
 }
 
+/// A layout without overlaps.
+struct Candidate {
+    ring: Ring,
+    style: Arrangement,
+    /// How many times a link crosses a third node.
+    crossings: usize,
+}
+
+impl Candidate {
+    /// Returns whether this layout is better than a preferred one: it is a larger round ring, or has much larger nodes
+    /// with the same captions.
+    fn outdoes(&self, preferred: &Candidate) -> bool {
+        let gain = self.ring.radius / preferred.ring.radius;
+        let has_same_captions = self.ring.detail == preferred.ring.detail;
+        let (same, shorter) = SPACING_GAINS_TO_SWITCH_RING;
+        let spacing = preferred.spacing() * if has_same_captions { same } else { shorter };
+
+        let is_larger_ring = self.is_round() && gain > 0.9 && self.spacing() > spacing;
+        is_larger_ring || has_same_captions && gain > RADIUS_GAIN_TO_SWITCH_ARRANGEMENT
+    }
+
+    /// Returns whether all members are on one round ring.
+    fn is_round(&self) -> bool {
+        let (Arrangement::Ring(_, shape) | Arrangement::RingBetweenClients(shape)) = self.style
+        else {
+            return false;
+        };
+        shape == RingShape::Round && self.ring.structure.partition_sides.is_empty()
+    }
+
+    /// Returns the least distance between two consecutive members.
+    fn spacing(&self) -> f64 {
+        let members = &self.ring.seats[..self.ring.structure.members.len()];
+        members.array_windows().map(|[a, b]| a.at.distance(b.at)).fold(f64::MAX, f64::min)
+    }
+}
+
 /// Chooses among the layouts with at most `max_crossings` crossings. The highest level of detail wins. Within that
-/// level, the first arrangement wins, unless a later arrangement has much larger nodes.
-fn choose_layout(found: &[Vec<(Ring, usize)>], max_crossings: usize) -> Option<Ring> {
-    found
-        .iter()
-        .find_map(|styles| {
-            let fitting =
-                styles.iter().filter(|(_, run)| *run <= max_crossings).map(|(ring, _)| ring);
-            fitting.reduce(|best, ring| {
-                if ring.radius > best.radius * RADIUS_GAIN_TO_SWITCH_ARRANGEMENT {
-                    ring
-                } else {
-                    best
-                }
-            })
-        })
-        .cloned()
+/// level, the first arrangement wins, unless a later one outdoes it.
+fn choose_layout(found: &[Vec<Candidate>], max_crossings: usize) -> Option<Ring> {
+    let best = found.iter().find_map(|candidates| {
+        let fitting = candidates.iter().filter(|it| it.crossings <= max_crossings);
+        fitting.reduce(|best, next| if next.outdoes(best) { next } else { best })
+    });
+    best.map(|it| it.ring.clone())
 }
 
 /// Among the layouts without overlaps, finds the layout in which the fewest links cross a third node. Larger nodes win
-/// a tie. Returns the layout and its number of crossings.
+/// a tie.
 fn largest_layout(
     structure: &LayoutStructure,
     style: Arrangement,
     detail: Detail,
     size: (f64, f64),
     unit: f64,
-) -> Option<(Ring, usize)> {
+) -> Option<Candidate> {
     let least = match detail {
         Detail::Full => RADIUS_RANGE_WITH_CAPTION.0 + 20.0,
         Detail::Belief => RADIUS_RANGE_WITH_CAPTION.0 + 4.0,
@@ -175,7 +210,7 @@ fn largest_layout(
         Detail::Dots => MIN_RADIUS_WITHOUT_CAPTION,
     };
 
-    let mut best: Option<(Ring, usize)> = None;
+    let mut best: Option<Candidate> = None;
     // Limit the radius according to the stage's size: on a small stage, large nodes would hide the messages between
     // them.
     let logs_below = placement::log_area(structure, size, unit).filter(|it| it.top > 0.0);
@@ -185,11 +220,11 @@ fn largest_layout(
     while radius >= least {
         let ring = layout_with_radius(structure, style, detail, size, unit, radius * unit);
         if ring.is_valid() {
-            let over = ring.node_crossings();
-            if best.as_ref().is_none_or(|(_, fewest)| over < *fewest) {
-                best = Some((ring, over));
+            let crossings = ring.node_crossings();
+            if best.as_ref().is_none_or(|it| crossings < it.crossings) {
+                best = Some(Candidate { ring, style, crossings });
             }
-            if over == 0 {
+            if crossings == 0 {
                 break;
             }
         }
@@ -212,7 +247,7 @@ fn layout_with_radius(
         Arrangement::Columns => ring.place_in_columns(&structure.columns),
         Arrangement::FoldedColumns => ring.place_in_columns(&fold_columns(&structure.columns)),
         Arrangement::Rows => ring.place_in_rows(&structure.columns),
-        Arrangement::RingBetweenClients => ring.place_between_clients(structure),
+        Arrangement::RingBetweenClients(shape) => ring.place_between_clients(structure, shape),
         Arrangement::Ring(placement, spacing) => ring.place_on_ring(structure, placement, spacing),
     }
     ring

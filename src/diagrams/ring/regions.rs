@@ -1,7 +1,7 @@
 //! The sides of a partition, each drawn as a separate region.
 
-use faultline_kit::scene::{SceneExt, connected_groups};
-use faultline_sim::{NodeId, Scene, tr};
+use faultline_kit::scene::{SceneExt, connected_groups, keep_places};
+use faultline_sim::{NodeId, Scene, SharedSort, tr};
 
 use super::{Point, Rect, Ring, message_path};
 use faultline_picture::{crossing_share, text_metrics};
@@ -30,7 +30,7 @@ pub struct Region {
     pub label: Point,
 }
 
-/// Returns the groups of members that are completely cut off from each other. Returns an empty list if there is only
+/// Returns the groups of members that are cut off from each other. Returns an empty list if there is only
 /// one group, or if there are too many groups to draw. A client belongs to a group only if no other
 /// group can serve it.
 pub(super) fn partition_sides(
@@ -38,10 +38,15 @@ pub(super) fn partition_sides(
     members: &[NodeId],
     clients: &[NodeId],
 ) -> Vec<Vec<NodeId>> {
-    let mut sides = connected_groups(scene, members);
+    let sides = connected_groups(scene, members);
     if !(2..=PARTITION_SIDES_MAX).contains(&sides.len()) {
         return Vec::new();
     }
+
+    let smallest_first = |sides: &mut [Vec<NodeId>]| {
+        sides.shared_sort_by_key(|side| (side.len(), side.iter().min().copied()));
+    };
+    let mut sides = keep_places(scene, sides, &smallest_first);
 
     for &client in clients {
         let can_answer = |id: &NodeId| !scene.is_cut(client, *id) && !scene.is_cut(*id, client);

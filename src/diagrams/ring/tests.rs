@@ -307,6 +307,26 @@ fn a_larger_stage_never_shows_less_detail() {
 }
 
 #[test]
+fn five_nodes_with_logs_form_a_round_ring_that_grows_with_its_stage() {
+    let ring_size = |stage: (f64, f64)| {
+        let nodes = ring_of_size(5, 2, stage.0, stage.1).structure;
+        let structure = LayoutStructure { has_logs: true, keeps_logs: true, ..nodes };
+        let ring = arrangement::best_layout(&structure, stage, 1.0);
+        let at = |number: u8| ring.at(NodeId::server(number % 5 + 1));
+        let sides = (0..5).map(|number| at(number).distance(at(number + 1)));
+        (sides.clone().fold(f64::MAX, f64::min), sides.fold(0.0, f64::max))
+    };
+
+    let mut previous = 0.0;
+    for stage in [(1_318.0, 380.0), (1_392.0, 470.0), (1_392.0, 540.0), (1_392.0, 630.0)] {
+        let (shortest, longest) = ring_size(stage);
+        assert!(longest < 1.15 * shortest, "{stage:?}: {shortest} to {longest}");
+        assert!(shortest >= previous && shortest > 0.4 * stage.1, "{stage:?}: {shortest}");
+        previous = shortest;
+    }
+}
+
+#[test]
 fn five_nodes_are_large_with_full_captions_on_a_desktop() {
     let ring = ring_of_size(5, 2, 1376.0, 550.0);
     assert_eq!(ring.detail, Detail::Full);

@@ -58,6 +58,11 @@ impl Painter<'_> {
                 .part(key)
                 .line(&zigzag(from, to, 11.0 * self.unit), Pen::new(Paint::Bad, thick));
 
+            let [before, after] = [0, 1].map(|it| ring.regions[number as usize + it].nodes[0]);
+            if !self.view.scene.is_severed(before, after) {
+                self.draw_crossing((from, to), !self.view.scene.is_cut(before, after));
+            }
+
             let area =
                 Rect::around(from, 14.0 * self.unit).union(&Rect::around(to, 14.0 * self.unit));
             let name = tr!("Network split").into();
@@ -67,6 +72,20 @@ impl Painter<'_> {
         for region in &ring.regions {
             self.marks.text(region.label, &region.text, Font::note(14.0 * self.unit, Paint::Soft));
         }
+    }
+
+    /// Draws the arrow of a one-way split across its crack. It points right or down if it `is_forward`.
+    fn draw_crossing(&mut self, (start, end): (Point, Point), is_forward: bool) {
+        let middle = start.towards(end, 0.5);
+        let reach = if is_forward { 22.0 } else { -22.0 } * self.unit;
+        let (x, y) = if start.x == end.x { (reach, 0.0) } else { (0.0, reach) };
+        let way = (middle.moved(-x, -y), middle.moved(x, y));
+
+        let marks = self.marks.part(Key("one way", 0));
+        let pen = Pen::new(Paint::Good, 4.0);
+        marks.line(&[way.0, way.1], Pen::new(Paint::Ground, 16.0 * self.unit));
+        marks.line(&[way.0, way.1], pen);
+        marks.arrowhead(way, 13.0 * self.unit, pen);
     }
 
     /// Returns the node that a client is talking to, if their link is drawn.
@@ -126,9 +145,9 @@ impl Painter<'_> {
             offset_sideways(middle.moved(shift.0, shift.1), way, across)
         };
 
-        self.marks
-            .part(link_key("cut", a, b))
-            .line(&zigzag(at(0.0, -13.0), at(0.0, 13.0), 3.5), CUT);
+        let ends = [at(0.0, -13.0), at(0.0, 13.0)];
+        self.marks.part(link_key("cut", a, b)).line(&zigzag(ends[0], ends[1], 3.5), CUT);
+        self.picture.cut_marks.push(((a, b), ends.into()));
         if scene.is_severed(a, b) {
             return;
         }

@@ -7,6 +7,7 @@
 //! | `message`, `trail` | a box for each message in flight, with its label; the line behind it |
 //! | `link`, `cut`, `link note` | the wires; the marks on those that are cut; their settings |
 //! | `crack` | the border of a partition, and the sizes of its sides |
+//! | `one way` | the arrow across the crack of a one-way split |
 //! | `solid entries 1`, `dashed entries 1`, `struck entries 1` | the boxes in n1's log, and the writes in them |
 //! | `terms 1` | the terms in those boxes, if they have room |
 //! | `logs` | the rest of the table |

@@ -140,6 +140,7 @@ impl Sheet<'_> {
         canvas.part_bounds.retain(|part| is_inside(part.area_with_caption));
         let has_point = |point: &Point| is_inside(Rect::around(*point, 0.0));
         canvas.links.retain(|(_, path)| path.iter().all(has_point));
+        canvas.cut_marks.retain(|(ends, _)| canvas.links.iter().any(|link| link.0 == *ends));
         self.links.retain(|link| link.path.iter().all(has_point));
         canvas.shown_cuts.retain(|ends| self.links.iter().any(|link| link.ends == *ends));
     }

@@ -117,7 +117,7 @@ impl Sheet<'_> {
     }
 
     fn is_clear_of_cuts(&self, at: Point, length: f64) -> bool {
-        self.canvas.cut_marks.iter().all(|cut| cut.distance(at) > length * 1.2)
+        self.canvas.cut_centres().all(|cut| cut.distance(at) > length * 1.2)
     }
 
     fn add_link(&mut self, link: Link, brush: Brush) {

@@ -2,6 +2,7 @@
 //!
 //! The clauses are in the present tense, so that they also describe a fault that is still present.
 
+use std::collections::BTreeSet;
 use std::mem::discriminant;
 use std::rc::Rc;
 
@@ -197,11 +198,31 @@ fn links_clause(group: &[Action]) -> Option<String> {
             }
         }
         _ if count == 1 && is_one_way => return None,
+        // Translators: {senders} and {receivers} are lists of nodes.
+        Input::Cut(..) if let Some([senders, receivers]) = one_way_sides(&directions) => {
+            tr!("messages from {senders} no longer reach {receivers}")
+        }
+        Input::Heal(..) if let Some([senders, receivers]) = one_way_sides(&directions) => {
+            tr!("messages from {senders} reach {receivers} again")
+        }
         Input::Cut(..) if count == 1 => tr!("the link between {from} and {to} is cut"),
         Input::Cut(..) => trn!(count, "{count} link is cut", "{count} links are cut"),
         _ if count == 1 => tr!("the link between {from} and {to} is healed"),
         _ => trn!(count, "{count} link is healed", "{count} links are healed"),
     })
+}
+
+/// Names the senders and the receivers, if the directions are all those from one group of nodes to another.
+fn one_way_sides(directions: &[(NodeId, NodeId)]) -> Option<[String; 2]> {
+    let (senders, receivers): (BTreeSet<NodeId>, BTreeSet<NodeId>) =
+        directions.iter().copied().unzip();
+    let is_complete = senders.len() * receivers.len() == directions.len();
+
+    let name = |nodes: BTreeSet<NodeId>| match nodes.len() {
+        ..=LISTED_NODES_MAX => format_list(&Vec::from_iter(nodes)),
+        count => trn!(count, "{count} node", "{count} nodes"),
+    };
+    (is_complete && senders.is_disjoint(&receivers)).then(|| [senders, receivers].map(name))
 }
 
 /// Says what a link does to messages. The latency is told only if the link does nothing worse.

@@ -3,11 +3,11 @@
 use std::f64::consts::TAU;
 
 use faultline::labs::ALL;
-use faultline_controller::hands::{Board, Gesture, Limits, NetworkChange};
-use faultline_controller::{Edit, PlaybackMsg};
+use faultline_controller::hands::{Board, Gesture, Limits, NetworkChange, verbs};
+use faultline_controller::{Edit, PlaybackMsg, Selection};
 use faultline_diagrams::ring_picture::any_picture;
 use faultline_kit::scene::SceneExt;
-use faultline_picture::{Layout, Point, arc_points, offset_sideways, xy};
+use faultline_picture::{ClickAction, Layout, Point, arc_points, offset_sideways, xy};
 use faultline_sim::rng::{Purpose, Rng};
 use faultline_sim::{NodeId, Scene, Time};
 use faultline_testkit::effort;
@@ -36,12 +36,8 @@ fn centre(player: &Player, node: &str) -> Point {
 
 fn read(player: &Player, layout: Layout, path: &[Point]) -> Option<Gesture> {
     let board = board_in(player, layout);
-    board.read(
-        &player.session().scene(),
-        &Limits::of(player.session()),
-        board.node_at(path[0]),
-        path,
-    )
+    let scene = player.session().scene();
+    board.read(&scene, &Limits::of(player.session()), board.pick(&scene, path[0]), path)
 }
 
 /// Drags along a path, and returns the actions that this makes.
@@ -51,10 +47,10 @@ fn drag(player: &mut Player, path: &[Point]) -> String {
     inputs.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
 }
 
-/// Returns a line across the whole picture, halfway between two nodes.
+/// Returns a line across the whole picture, between two nodes. Exactly halfway, it would run through a node of a ring.
 fn line_between(player: &Player, a: &str, b: &str) -> [Point; 2] {
     let way = (centre(player, a), centre(player, b));
-    [-900.0, 900.0].map(|by| offset_sideways(way.0.towards(way.1, 0.5), way, by))
+    [-900.0, 900.0].map(|by| offset_sideways(way.0.towards(way.1, 0.52), way, by))
 }
 
 fn loop_around(player: &Player, node: &str) -> Vec<Point> {
@@ -214,4 +210,101 @@ fn every_link_between_running_nodes_is_drawn_in_bully_after_a_kill() {
             );
         }
     }
+}
+
+/// Returns the servers to the left of the picture's only crack.
+fn left_of_crack(player: &Player) -> Vec<String> {
+    let session = player.session();
+    let picture = any_picture(session.lab(), &session.scene(), Layout::Wide.size());
+    let cracks: Vec<_> =
+        picture.touches.iter().filter(|it| it.action == ClickAction::Crack).collect();
+    assert_eq!(cracks.len(), 1, "the picture has one crack");
+
+    let servers = (1..=5).map(|number| format!("n{number}"));
+    servers.filter(|node| centre(player, node).x < cracks[0].area.centre().x).collect()
+}
+
+/// Presses a verb of the crack.
+pub fn press_on_crack(player: &mut Player, label: &str) {
+    let offered = verbs(player.session(), &player.session().scene(), Selection::Crack);
+    let verb = offered.iter().find(|it| it.label == label);
+    let verb = verb.unwrap_or_else(|| panic!("{label}: {offered:?}"));
+    player.send(Edit::ApplyInputs(verb.inputs.clone()));
+}
+
+#[test]
+fn a_dragged_node_crosses_the_crack_and_no_other_node_does() {
+    for (lab, seed) in ["raft", "bully"].into_iter().flat_map(|lab| [1, 2, 3].map(|it| (lab, it))) {
+        let mut player = open_at_one_second(&format!("/lab/{lab}?seed=1"));
+        player.act("partition n4 n5 | n1 n2 n3");
+        let mut rng = Rng::new(seed, Purpose::Outside(0), 0);
+
+        for round in 1..=8 {
+            let servers = (1..=5).map(|number| format!("n{number}"));
+            let left = left_of_crack(&player);
+            let node = format!("n{}", 1 + rng.below(5));
+            let (own, others): (Vec<_>, Vec<_>) =
+                servers.clone().partition(|it| left.contains(it) == left.contains(&node));
+            if own.len() == 1 {
+                continue;
+            }
+
+            let path = [centre(&player, &node), centre(&player, &others[0])];
+            drag(&mut player, &path);
+            player.send(PlaybackMsg::Seek(Time(1_000_000 + round * 50_000)));
+            let expected: Vec<_> =
+                servers.filter(|it| left.contains(it) != (*it == node)).collect();
+            assert_eq!(left_of_crack(&player), expected, "{lab}: {node} from {own:?}");
+        }
+    }
+}
+
+#[test]
+fn a_one_way_split_keeps_its_crack_while_it_is_turned_and_regrouped() {
+    let [n1, n4] = [1, 4].map(NodeId::server);
+    for lab in ["raft", "bully"] {
+        let mut player = open_at_one_second(&format!("/lab/{lab}?seed=1"));
+        player.act("partition n4 n5 | n1 n2 n3");
+        let left = left_of_crack(&player);
+        let cuts = |player: &Player| {
+            let scene = player.session().scene();
+            (scene.is_cut(n4, n1), scene.is_cut(n1, n4))
+        };
+
+        for (verb, expected) in [
+            ("One way: only from n4, n5", (false, true)),
+            ("One way: only to n4, n5", (true, false)),
+            ("Cut both ways", (true, true)),
+            ("One way: only from n4, n5", (false, true)),
+        ] {
+            press_on_crack(&mut player, verb);
+            assert_eq!(
+                (cuts(&player), &left_of_crack(&player)),
+                (expected, &left),
+                "{lab}: {verb}"
+            );
+
+            let session = player.session();
+            let marks = any_picture(session.lab(), &session.scene(), Layout::Wide.size()).marks;
+            let has_arrow = marks.iter().any(|it| it.key.0.0 == "one way");
+            assert_eq!(has_arrow, expected != (true, true), "{lab}: {verb}");
+        }
+
+        let path = [centre(&player, "n2"), centre(&player, "n4")];
+        drag(&mut player, &path);
+        assert_eq!(cuts(&player), (false, true), "{lab}");
+        assert!(player.session().scene().is_cut(n1, NodeId::server(2)), "{lab}");
+
+        press_on_crack(&mut player, "Heal");
+        assert!(player.session().scene().links.is_empty(), "{lab}");
+    }
+}
+
+#[test]
+fn a_stroke_that_begins_inside_a_card_cuts() {
+    let mut player = open_at_one_second("/lab/breaker?seed=1");
+    let board = board_in(&player, Layout::Wide);
+    let (_, card) = board.nodes.iter().find(|it| it.0.to_string() == "s1").unwrap();
+    let path = [card.at(0.1, 0.1), card.at(0.0, 1.0).moved(-80.0, 40.0)];
+    assert_eq!(drag(&mut player, &path), "partition g1 | s1");
 }

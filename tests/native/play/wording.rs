@@ -46,9 +46,9 @@ fn offered_actions(lab: &'static Lab) -> Vec<Vec<Input>> {
 
 /// Returns whether a text has a word that can be a verb in the present tense, other than its first.
 fn has_verb(text: &str) -> bool {
-    const PLURAL_VERBS: [&str; 12] = [
-        "are", "have", "wait", "send", "carry", "use", "get", "back", "may", "will", "crash",
-        "need",
+    const PLURAL_VERBS: [&str; 13] = [
+        "reach", "are", "have", "wait", "send", "carry", "use", "get", "back", "may", "will",
+        "crash", "need",
     ];
     let mut words = text.trim_end_matches('.').split(' ').skip(1);
     words.any(|it| it.trim_end_matches([',', ':']).ends_with('s') || PLURAL_VERBS.contains(&it))

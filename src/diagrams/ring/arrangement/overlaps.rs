@@ -5,7 +5,7 @@ use faultline_sim::NodeId;
 use super::MAX_PEERS_WITH_ALL_LINKS_DRAWN;
 use crate::ring::boxes::{self, Card, Rect, Side};
 use crate::ring::structure::LayoutStructure;
-use crate::ring::{Detail, Point, Ring, Seat};
+use crate::ring::{Detail, Ring, Seat};
 
 /// The minimum gap between the rims of two nodes.
 const NODE_GAP: f64 = 22.0;
@@ -52,7 +52,7 @@ impl Ring {
             }
             let line = (self.at(a), self.at(b));
             let others = members.iter().filter(|&&id| id != a && id != b);
-            others.filter(|&&id| distance_to_segment(self.at(id), line) < apart).count()
+            others.filter(|&&id| self.at(id).distance_to_segment(line) < apart).count()
         };
 
         let pairs = members.iter().enumerate();
@@ -114,12 +114,4 @@ impl Ring {
         // Client links count half, because they carry less traffic.
         2 * ties + usize::from(faces_border) + asks.filter(|&(a, b)| crossed(a, b)).count()
     }
-}
-
-/// Returns the distance from a point to a line segment.
-fn distance_to_segment(point: Point, (a, b): (Point, Point)) -> f64 {
-    let (dx, dy) = (b.x - a.x, b.y - a.y);
-    let along = (point.x - a.x) * dx + (point.y - a.y) * dy;
-    let share = along / (dx * dx + dy * dy).max(1.0);
-    point.distance(a.towards(b, share.clamp(0.0, 1.0)))
 }

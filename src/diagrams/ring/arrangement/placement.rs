@@ -5,8 +5,8 @@ use std::f64::consts::TAU;
 use faultline_sim::NodeId;
 
 use super::{
-    CaptionPlacement, MAX_PEERS_WITH_ALL_LINKS_DRAWN, RING_ASPECT_RATIO_MAX, RingShape,
-    SMALL_CLUSTER_NODES_MAX,
+    CROWDED_RATIOS_MAX, CaptionPlacement, MAX_PEERS_WITH_ALL_LINKS_DRAWN, ROUND_RATIOS_MAX,
+    RingShape, SMALL_CLUSTER_NODES_MAX,
 };
 use crate::ring::boxes::{self, Rect, Side};
 use crate::ring::regions::{are_sides_stacked, wall_share};
@@ -54,6 +54,11 @@ pub(super) fn log_area(
     let usual = (LOG_HEADING_HEIGHT + LOG_ROW_HEIGHTS.1 * (rows + 1) as f64) * unit;
     let taken = usual.max(0.3 * height).min(0.4 * height);
     (taken >= least).then_some(Rect { top: height - taken, ..stage })
+}
+
+/// Returns whether the clients of an unsplit ring are below it, and not at its left.
+pub(super) fn has_clients_below(structure: &LayoutStructure, size: (f64, f64), unit: f64) -> bool {
+    log_area(structure, size, unit).map_or(size.0 < NARROW_STAGE_WIDTH * unit, |it| it.top > 0.0)
 }
 
 impl Ring {
@@ -105,7 +110,7 @@ impl Ring {
     }
 
     /// Places peers on an ellipse, and at most two clients in the corners below it.
-    pub(super) fn place_between_clients(&mut self, structure: &LayoutStructure) {
+    pub(super) fn place_between_clients(&mut self, structure: &LayoutStructure, shape: RingShape) {
         let room = self.place_logs(structure);
         let own = self.client_radius() + boxes::RIM_SPACE * self.unit;
         let caption = self.caption_rect(Side::Below, true);
@@ -118,7 +123,7 @@ impl Ring {
         // The lowest nodes are nearer to the middle than the widest ones, so they need only half a client's width.
         let inset = margin + 2.0 * self.unit;
         let room = Rect { left: inset, right: room.right - inset, ..room };
-        self.place_peers(&structure.members, room, CaptionPlacement::AboveOrBelow, RingShape::Flat);
+        self.place_peers(&structure.members, room, CaptionPlacement::AboveOrBelow, shape);
         self.restore_order(structure);
     }
 
@@ -259,12 +264,8 @@ impl Ring {
         let middle = Point { x: (room.left + room.right) / 2.0, y: (room.top + room.bottom) / 2.0 };
         let half_height = (room.height() / 2.0 - margin.1).max(0.0);
         let half_width = (room.width() / 2.0 - margin.0).max(0.0);
-        let half_width = match spacing {
-            RingShape::Round => half_width.min(half_height * RING_ASPECT_RATIO_MAX),
-            RingShape::Flat | RingShape::Wide => half_width,
-        };
 
-        // Limit the vertical stretch on a tall stage too.
+        // Limit the vertical stretch on a tall stage.
         let half_height = half_height.min(half_width.max(60.0 * self.unit) * 1.5);
         let count = members.len();
         let directions = match (count, spacing) {
@@ -283,6 +284,18 @@ impl Ring {
         let lowest = directions.iter().map(|(_, dy)| *dy).fold(0.0, f64::max);
         let is_stretched = count > 2;
         let stretch = if is_stretched { 2.0 / (1.0 + lowest) } else { 1.0 };
+
+        let has_room =
+            self.structure.partition_sides.is_empty() && count <= SMALL_CLUSTER_NODES_MAX;
+        let (wide, tall) = if has_room { ROUND_RATIOS_MAX } else { CROWDED_RATIOS_MAX };
+        let (half_width, half_height) = match spacing {
+            RingShape::Round => (
+                half_width.min(half_height * stretch * wide),
+                half_height.min(half_width.max(60.0 * self.unit) * tall / stretch),
+            ),
+            RingShape::Flat | RingShape::Wide => (half_width, half_height),
+        };
+
         for (&id, (dx, dy)) in members.iter().zip(directions) {
             let down = (dy + 1.0) * stretch - 1.0;
             let at = Point { x: middle.x + dx * half_width, y: middle.y + down * half_height };

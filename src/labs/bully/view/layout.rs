@@ -1,8 +1,8 @@
 //! Places the members from left to right, or on a phone from the bottom up: by the side of a partition, and then by id.
 
-use faultline_kit::scene::partition_groups;
+use faultline_kit::scene::{keep_places, partition_groups};
 use faultline_picture::{Point, Rect, Sheet, bezier_points, xywh};
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, SharedSort};
 
 use super::Facts;
 
@@ -51,13 +51,8 @@ impl Layout {
         let members = areas[sheet.pick(0, 1, 2)];
         let count = facts.members.len();
         let pitch = members.width().max(members.height()) / count as f64;
-        let groups = partition_groups(sheet.scene());
-        let side = |id| groups.iter().find(|it| it.0 == id).map(|it| it.1);
-        let mut order: Vec<_> = facts.members.iter().map(|it| (it.id, side(it.id))).collect();
-
-        order.sort_by_key(|(_, own)| facts.members.iter().rposition(|it| side(it.id) == *own));
         Layout {
-            order,
+            order: order(sheet, facts),
             members,
             count,
             is_upright: sheet.is_upright(),
@@ -127,4 +122,19 @@ impl Layout {
         let control = |along| self.across(start.towards(end, along), height * (0.45 + share));
         bezier_points([start, control(0.12), control(0.88), end], 28)
     }
+}
+
+/// Returns each member with its side of a partition, in the order of their places.
+fn order(sheet: &Sheet, facts: &Facts) -> Vec<(NodeId, Option<char>)> {
+    let groups = partition_groups(sheet.scene());
+    let side = |id: &NodeId| groups.iter().find(|it| it.0 == *id).map(|it| it.1);
+    let mut members: Vec<NodeId> = facts.members.iter().map(|it| it.id).collect();
+    members.shared_sort_by_key(side);
+
+    let sides = members.chunk_by(|a, b| side(a) == side(b)).map(<[NodeId]>::to_vec).collect();
+    let highest_last = |sides: &mut [Vec<NodeId>]| {
+        sides.shared_sort_by_key(|side| side.iter().max().copied());
+    };
+    let placed = keep_places(sheet.scene(), sides, &highest_last).concat();
+    placed.into_iter().map(|id| (id, side(&id))).collect()
 }

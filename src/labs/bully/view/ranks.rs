@@ -123,11 +123,27 @@ fn draw_camps(sheet: &mut Sheet, layout: &Layout, facts: &Facts) {
                 sheet.path(&rift, stroke(Paint::Bad, width * 0.7));
             });
 
+            let [lower, higher] = [pair[0].0, pair[1].0];
+            if !sheet.scene().is_severed(lower, higher) {
+                draw_crossing(sheet, ends, !sheet.scene().is_cut(lower, higher));
+            }
+
             if sheet.is_wide() {
                 write_above(sheet, rift[0], boxes::label(tr!("Network split"), Tone::Bad));
             }
         }
     }
+}
+
+/// Draws the arrow of a one-way split across its rift. It points to the later places if it `is_forward`.
+fn draw_crossing(sheet: &mut Sheet, [start, end]: [Point; 2], is_forward: bool) {
+    let reach = sheet.pick(34.0, 18.0, 14.0) * if is_forward { 1.0 } else { -1.0 };
+    let (x, y) = if sheet.is_upright() { (0.0, -reach) } else { (reach, 0.0) };
+    let middle = start.towards(end, sheet.pick(0.4, 0.4, 0.94));
+    let way = [middle.moved(-x, -y), middle.moved(x, y)];
+    sheet.keyed(Key("one way", 0), |sheet| {
+        sheet.arrow(&way, stroke(Paint::Good, sheet.pick(5.0, 3.0, 3.0)));
+    });
 }
 
 /// Gives each message between members a path. Across a partition, only an ELECTION that is being lost has one.

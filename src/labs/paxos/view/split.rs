@@ -1,6 +1,6 @@
 //! A partition into two sides: a jagged line between neighbours that it separates, and the name of each side.
 
-use faultline_kit::scene::partition_groups;
+use faultline_kit::scene::{SceneExt, partition_groups};
 use faultline_picture::{Key, Paint, Point, Rect, Sheet, bold, fill, stroke, xy, zigzag};
 use faultline_sim::{NodeId, tr};
 
@@ -20,8 +20,8 @@ pub fn draw(sheet: &mut Sheet, board: &Board, areas: &Areas) {
     let acceptors: Vec<_> = groups.iter().filter(|it| !agents.contains(&it.0)).copied().collect();
     let changes: Vec<_> = acceptors.windows(2).filter(|it| it[0].1 != it[1].1).collect();
     let [[(above, _), (below, _)]] = changes[..] else { return };
-    if sides.concat().len() != sheet.scene().nodes.len() || side_of(agents[0]) == side_of(agents[1])
-    {
+    let is_whole = sides.concat().len() == sheet.scene().nodes.len();
+    if !is_whole || !sheet.scene().is_severed(agents[0], agents[1]) {
         return;
     }
 
