@@ -17,7 +17,7 @@ use faultline_sim::{Input, InputError, Span, Time};
 
 pub use past::PastActions;
 pub(crate) use past::{MessageSignature, PastAction};
-pub(crate) use recast::{Counterpart, Recast, paired_inputs};
+pub(crate) use recast::{Counterpart, Missing, Recast, paired_inputs};
 pub use run::{Progress, ReplayedRun};
 
 /// A run in which actions are repeated.
@@ -61,6 +61,11 @@ impl Replay {
             && let Some(time) = self.recast.time_of_counterpart(action, missing, run)
         {
             self.delay += time.since(run.now());
+            return;
+        }
+
+        if matches!(input, Err(Missing::LinkOfSplit(_))) {
+            self.next += 1;
             return;
         }
 

@@ -35,6 +35,8 @@ pub(crate) enum Missing {
     Node(NodeId),
     /// The action is a repair, and its fault was skipped.
     Fault,
+    /// The action changes a link across a split, at a node for which the run has no place. Nothing is lost without it.
+    LinkOfSplit(NodeId),
     /// The action names a selector that has no node.
     Unresolved(String),
 }
@@ -46,7 +48,9 @@ impl fmt::Display for Missing {
             Missing::Message(MessageSignature { kind, from, to, .. }) => {
                 tr!("no {kind} from {from} to {to} is in flight at that time")
             }
-            Missing::Node(node) => tr!("the run has no node in the role of {node}"),
+            Missing::Node(node) | Missing::LinkOfSplit(node) => {
+                tr!("the run has no node in the role of {node}")
+            }
             Missing::Fault => tr!("the run has not had the fault that this repairs").into(),
             Missing::Unresolved(why) => why.clone(),
         })
@@ -61,11 +65,13 @@ pub(crate) struct Recast {
     faults: BTreeMap<Site, Option<Vec<NodeId>>>,
     /// The node that stood for each node in its latest fault. This counts only while the node has a fault.
     latest: Assignment,
+    /// The latest partition that the new run has had, and the nodes that stood for its nodes.
+    split: Option<(Input, Assignment)>,
 }
 
 impl Recast {
     pub fn new(lab: &'static Lab) -> Recast {
-        Recast { lab, faults: BTreeMap::new(), latest: Assignment::new() }
+        Recast { lab, faults: BTreeMap::new(), latest: Assignment::new(), split: None }
     }
 
     /// Returns the inputs that do at the playhead of `to` what these do at the playhead of `from`. Both runs must have
@@ -109,6 +115,7 @@ impl Recast {
 
     /// Records what an input of the earlier run has become, or that it was skipped.
     pub fn note(&mut self, earlier: &Input, new: Option<&Input>) {
+        self.split.take_if(|_| *earlier == Input::HealAll);
         let Some(site) = Site::of(earlier).filter(|_| earlier.is_fault()) else { return };
         let Input::Partition(groups) = earlier else {
             let nodes = new.map(Input::nodes);
@@ -129,6 +136,7 @@ impl Recast {
                 self.faults.insert(Site { kind: SiteKind::Cut, nodes: vec![from, to] }, nodes);
             }
         }
+        self.split = new.map(|_| (earlier.clone(), parts.clone()));
         self.latest.extend(parts);
     }
 
@@ -151,6 +159,13 @@ impl Recast {
 
             let id = message.nearest_in(run).ok_or(Missing::Message(message))?;
             return Ok(with_message(input, id));
+        }
+
+        if let Some(parts) = self.parts_across_split(&input, earlier) {
+            for node in named_nodes(&mut input) {
+                *node = *parts.get(node).ok_or(Missing::LinkOfSplit(*node))?;
+            }
+            return Ok(input);
         }
 
         let mut parts = match self.repaired_fault(&input, earlier) {
@@ -180,7 +195,7 @@ impl Recast {
         let steps = match missing {
             Missing::Leader => LEADER_WAIT_STEPS_MAX,
             Missing::Message(_) => MESSAGE_WAIT_STEPS_MAX,
-            Missing::Node(_) | Missing::Fault | Missing::Unresolved(_) => return None,
+            _ => return None,
         };
         let deadline = run.now() + WAIT_MAX.max(Span(run.timeout().us() * WAITED_TIMEOUTS));
 
@@ -197,6 +212,14 @@ impl Recast {
             }
         }
         None
+    }
+
+    /// Returns the counterparts of a split's nodes, if an input cuts or heals a link across it, as a one-way split does.
+    fn parts_across_split(&self, input: &Input, earlier: &Cast) -> Option<&Assignment> {
+        let (Input::Cut(from, to) | Input::Heal(from, to)) = *input else { return None };
+        let (split, parts) = self.split.as_ref()?;
+        let is_split = earlier.faults.iter().any(|it| it.kind == SiteKind::Cut);
+        (is_split && split.cuts(from, to)).then_some(parts)
     }
 
     /// Returns what has become of the fault that an input repairs or changes, if there is one.

@@ -10,6 +10,7 @@ use faultline_sim::{Condition, Input, LinkSettings, Look, NodeId, Ppm, Span, Tim
 use faultline_testkit::effort;
 
 use super::{Player, ask, explore, leaders, score, wait};
+use crate::controller::gestures::press_on_crack;
 
 /// An input, and the roles just before it.
 #[derive(Debug)]
@@ -263,6 +264,24 @@ fn any_follower_of_five_stands_for_a_follower_of_three() {
         assert_eq!((score(&player).skipped.as_str(), player.crashed_nodes(1).len()), ("", 1));
         assert!(player.controller.session(1).find("leader").is_some());
     }
+}
+
+#[test]
+fn a_split_is_one_way_with_three_servers_too() {
+    let mut player = explore("raft");
+    player.act("partition n4 n5 | n1 n2 n3");
+    for label in ["One way: only from n4, n5", "One way: only to n4, n5"] {
+        wait(&mut player, 100);
+        press_on_crack(&mut player, label);
+    }
+    wait(&mut player, 100);
+    ask(&mut player, "three-servers");
+    assert_eq!(score(&player).skipped, "");
+
+    // The smaller side has one server, which hears both others and reaches neither.
+    let scene = player.controller.session(1).scene();
+    let senders: Vec<_> = scene.links.iter().filter(|it| it.cut).map(|it| it.from).collect();
+    assert_eq!(senders, [senders[0]; 2]);
 }
 
 #[test]
