@@ -1,5 +1,6 @@
 //! The sentences of free play are true, blame the right fault, and give the reason.
 
+use faultline_play::explain::headline::CheckedHeadline;
 use faultline_play::explain::walk::{Moment, walk};
 use faultline_play::{Script, Session};
 use faultline_sim::Time;
@@ -27,6 +28,14 @@ fn told_at(moments: &[Moment], words: &str) -> Option<u64> {
 
 fn has_stage(run: &str, ms: u64, fault: &str, stage: FaultStage) -> bool {
     session_at(run, ms).run().faults().iter().any(|it| it.what == fault && it.has(stage))
+}
+
+#[test]
+fn a_leader_of_an_old_term_is_not_said_to_have_the_majority() {
+    let run = "raft seed=1; 1s partition n4 n5 | n1 n2 n3; 2s partition n3 n4 n5 | n1 n2";
+    let session = session_at(run, 2_000);
+    let headline = CheckedHeadline::of(session.lab(), session.run(), &session.scene());
+    assert_eq!(headline.id, "split_brain", "{}", headline.claim());
 }
 
 #[test]

@@ -22,7 +22,11 @@ pub(crate) fn claims(spec: &RaftSpec, world: &World<Node>, requests: &RequestLog
         _ => {
             match leading.iter().partition::<Vec<_>, _>(|(id, it)| reaches_majority(world, *id, it))
             {
-                (strong, weak) if strong.len() == 1 && weak.len() == 1 => {
+                // A leader of an older term is about to be deposed, whomever it reaches.
+                (strong, weak)
+                    if let ([(_, leader)], [(_, rival)]) = (&strong[..], &weak[..])
+                        && leader.term() > rival.term() =>
+                {
                     vec![claim!(rival_without_majority, leader = ids(&strong), rival = ids(&weak))]
                 }
                 _ => vec![claim!(split_brain, leaders = ids(&leading))],
