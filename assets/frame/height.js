@@ -6,7 +6,7 @@
 import { broadcast, find, isPresent, root } from "./host.js";
 
 /** Selectors of the bars above and below a lab's stage. A hidden bar has no height. */
-const BARS = [".frame-bar", "header.bar", ".headline", ".subtitle", ".findings", ".dock", ".timeline"];
+const BARS = [".frame-bar", "header.bar", ".headline", ".subtitle", ".findings", ".timeline"];
 
 /** The margins around a lab's stage, in pixels. */
 const STAGE_MARGINS = 28;

@@ -280,8 +280,10 @@ pub enum ComparisonMsg {
 /// Toasts and announcements.
 #[derive(Clone, Debug)]
 pub enum NoticeMsg {
-    /// Shows and announces a confirmation.
+    /// Confirms a press in a toast that leaves by itself.
     Confirm(String),
+    /// Shows a toast that stays.
+    Inform(String),
     /// Shows and announces why a request was rejected.
     Error(String),
     /// The same, with labels in place of the settings' ids.

@@ -18,6 +18,8 @@ pub struct Toast {
     pub text: String,
     /// Whether the toast reports an error.
     pub is_error: bool,
+    /// Whether the toast only confirms a press, and so leaves by itself.
+    pub is_brief: bool,
     /// The run that the toast offers to return to.
     pub return_to_run: Option<RunId>,
 }
@@ -116,7 +118,7 @@ impl Notifier {
 
     /// Shows an informational toast without announcing it.
     pub(crate) fn show_toast(&mut self, text: String, return_to_run: Option<RunId>) {
-        self.toast = Some(Toast { text, is_error: false, return_to_run });
+        self.toast = Some(Toast { text, is_error: false, is_brief: false, return_to_run });
     }
 
     /// Shows an informational toast and announces it.
@@ -129,7 +131,7 @@ impl Notifier {
     pub fn show_error(&mut self, why: &str) {
         let text = to_sentence(&with_quotation_marks(translate(why)));
         self.announce(&text);
-        self.toast = Some(Toast { text, is_error: true, return_to_run: None });
+        self.toast = Some(Toast { text, is_error: true, is_brief: false, return_to_run: None });
     }
 }
 
@@ -141,7 +143,12 @@ impl Controller {
 
     pub(crate) fn handle_notice(&mut self, message: NoticeMsg) {
         match message {
-            NoticeMsg::Confirm(text) => self.notifier.notify(text),
+            NoticeMsg::Inform(text) => self.notifier.notify(text),
+            NoticeMsg::Confirm(text) => {
+                self.notifier.announce(&text);
+                self.notifier.toast =
+                    Some(Toast { text, is_error: false, is_brief: true, return_to_run: None });
+            }
             NoticeMsg::Error(why) => self.notifier.show_error(&why),
             NoticeMsg::InputError(why) => self.show_input_error(&why),
             NoticeMsg::Report(text) => self.notifier.announce_in_full(text),

@@ -134,7 +134,8 @@ impl Controller {
     pub(crate) fn show_notices(&mut self, notices: &[String]) {
         if !notices.is_empty() {
             let text = with_quotation_marks(&join_sentences(notices));
-            self.notifier.toast = Some(Toast { text, is_error: true, return_to_run: None });
+            self.notifier.toast =
+                Some(Toast { text, is_error: true, is_brief: false, return_to_run: None });
         }
     }
 

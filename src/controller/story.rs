@@ -38,8 +38,6 @@ pub struct StoryState {
     /// Whether the learner has chosen *Explore*. The story then waits at its stop.
     explores: bool,
     shows_hint: bool,
-    /// Whether the hint was still to be shown when the lab opened.
-    is_first_visit: bool,
     preferences: Preferences,
 }
 
@@ -82,7 +80,6 @@ impl StoryState {
             progress,
             explores: *is_explored,
             shows_hint,
-            is_first_visit: shows_hint,
             preferences,
         }
     }
@@ -149,15 +146,14 @@ impl Controller {
         self.story.is_explored() && self.runs.has_single_side()
     }
 
-    /// Returns whether *Explore* shows the hint. It stays for the whole visit, so that the picture does not move.
+    /// Returns whether *Explore* shows the hint, which stays until the first selection or action.
     pub fn explores_with_hint(&self) -> bool {
-        self.story.is_first_visit && self.story.is_explored()
+        self.story.shows_hint && self.is_exploring() && self.session(0).is_untouched()
     }
 
-    /// Returns whether the learner was following the story until an action of their own.
+    /// Returns whether the learner has left the story, by an action or for *Explore*, and can return to it.
     pub fn has_left_story(&self) -> bool {
-        let has_begun = self.story_with_bar().is_some_and(|it| it.position() > 0);
-        has_begun && !self.story.is_explored() && self.followed_story().is_none()
+        self.story_with_bar().is_some() && self.followed_story().is_none()
     }
 
     /// Returns whether a speaker's own action has interrupted the story, and if so, whether its walk has been told.
@@ -235,7 +231,7 @@ impl Controller {
                     self.open_playground();
                 }
                 self.story.explores = explores;
-                self.story.preferences.has_seen_hint |= self.story.is_first_visit;
+                self.story.preferences.has_seen_hint |= self.story.shows_hint;
                 self.effects.push(Effect::Remember(self.story.preferences));
 
                 if explores {

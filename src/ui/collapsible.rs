@@ -12,14 +12,17 @@ pub struct CollapsibleProps {
     /// summary.
     #[prop_or_default]
     pub subject: &'static str,
+    #[prop_or_default]
+    pub starts_open: bool,
     /// The contents. A component here does no work while the section is closed.
     pub children: Html,
 }
 
 /// A `<details>` element that mounts its children only while it is open.
 #[component]
-pub fn Collapsible(CollapsibleProps { summary, subject, children }: &CollapsibleProps) -> Html {
-    let open = use_state(|| false);
+pub fn Collapsible(props: &CollapsibleProps) -> Html {
+    let CollapsibleProps { summary, subject, starts_open, children } = props;
+    let open = use_state(|| *starts_open);
     let toggle = {
         let open = open.clone();
         move |event: MouseEvent| {

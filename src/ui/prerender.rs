@@ -15,7 +15,7 @@ use faultline_play::story::Story;
 use faultline_sim::Scene;
 
 use crate::home::{self, HomeProps};
-use crate::player::render_opening;
+use crate::player::headline::render_opening;
 use crate::route::{course_hash, find_listing};
 use crate::settings::Settings;
 use crate::state::Layout;
@@ -26,11 +26,11 @@ use crate::widgets::{Icon, render_logo_link};
 type SizesPerLayout = [(f64, f64); 3];
 
 const LAYOUTS: [Layout; 3] = [Layout::Wide, Layout::Medium, Layout::Phone];
-const STAGE_SIZES: SizesPerLayout = [(1376.0, 542.0), (976.0, 417.0), (358.0, 475.0)];
+const STAGE_SIZES: SizesPerLayout = [(1392.0, 632.0), (976.0, 500.0), (374.0, 483.0)];
 const STAGE_SIZES_WITH_DESIGN_PANEL: SizesPerLayout =
-    [(1002.0, 470.0), (602.0, 354.0), (358.0, 475.0)];
+    [(1018.0, 524.0), (602.0, 420.0), (374.0, 483.0)];
 const STAGE_SIZES_WITH_CODE_EDITOR: SizesPerLayout =
-    [(656.0, 554.0), (464.0, 438.0), (358.0, 475.0)];
+    [(672.0, 632.0), (464.0, 500.0), (374.0, 483.0)];
 const DEMO_STAGE_SIZES: SizesPerLayout = [(687.0, 448.0), (494.0, 376.0), (350.0, 328.0)];
 
 /// Returns the front page as a new visitor sees it, before its demo has loaded.
@@ -80,7 +80,6 @@ pub fn lab_page(lab: &'static Lab) -> Result<String, String> {
                         <div class="headline">{ headline_view(&CheckedHeadline::of(lab, session.run(), &scene)) }</div>
                     }) }
                     { render_static_stage(&scene, sizes) }
-                    <div class="dock" data-room="phone" />
                 </section>
                 <section class="stage-region still-summary" data-shown="custom">
                     { find_listing(lab.id).map(|lab| home::thumbnail(lab.thumbnail)) }

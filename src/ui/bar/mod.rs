@@ -5,19 +5,16 @@ mod picker;
 
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html};
 
-use faultline_controller::{Shared, join_phrases};
+use faultline_controller::join_phrases;
 use faultline_course::course::lessons_of;
 use faultline_kit::catalogue::Listed;
 use faultline_kit::{Lab, Setup};
-use faultline_play::RunTab;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
 use crate::route::{course_hash, is_framed, learn_hash, talk_hash, teach_hash};
 use crate::settings::Settings;
-use crate::state::{
-    ComparisonMsg, Dialog, Edit, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, Tab,
-};
+use crate::state::{Dialog, Layout, Msg, NotifyMsg, PanelMsg, PlaybackMsg, StoryMsg, Tab};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_logo_link};
 
@@ -30,12 +27,8 @@ pub enum PlayerContent {
     Lab {
         setup: Setup,
         scenario: Option<&'static str>,
-        /// The session's saved runs.
-        runs: Shared<Vec<RunTab>>,
-        /// Whether "Break it for me" is offered. It is hidden where a lesson or a host page sets the task.
-        offers_fault_search: bool,
-        /// Whether the lab has a model for "Try every order".
-        has_order_search: bool,
+        /// Whether the learner has left the lab's story, and can return to it.
+        has_left_story: bool,
     },
     /// A lesson, with its own items for the menu.
     Lesson(&'static Listed, Html),
@@ -66,19 +59,19 @@ pub fn Bar(props: &BarProps) -> Html {
     let menu = |icon: Icon, word: &'static str, items: Html| {
         html! { <Menu class="end" label={html! { <>{ icon.html() }{ word }</> }}>{ items }</Menu> }
     };
-    let has_room = props.layout > Layout::Phone;
+    // The way back to the story takes the place of the link to the lesson.
+    let has_left_story = matches!(props.subject, PlayerContent::Lab { has_left_story: true, .. });
+    let has_room = props.layout > Layout::Phone && !has_left_story;
     let is_wide = props.layout == Layout::Wide;
     let lesson = lessons_of(props.lab.id)
         .next()
         .filter(|_| matches!(props.subject, PlayerContent::Lab { .. }));
-    let experiments = props.experiment_items();
 
     let share = props.share_items();
     let moved = [
         lesson
             .filter(|_| !has_room)
             .map(|it| MenuItem::new(Icon::Book, tr!("Lesson")).into_link(&learn_hash(it.id))),
-        experiments.clone().filter(|_| !has_room),
         share.clone().filter(|_| !is_wide),
         props.page_specific_items(),
     ];
@@ -96,7 +89,12 @@ pub fn Bar(props: &BarProps) -> Html {
                     { Icon::Book.html() }{ tr!("Lesson") }
                 </a>
             }
-            { experiments.filter(|_| has_room).map(|items| menu(Icon::Flask, tr!("Experiments"), items)) }
+            if has_left_story {
+                <button type="button" class="button quiet to-story" aria-label={tr!("Back to the story")}
+                    onclick={props.dispatch_on_click(|| Msg::from(StoryMsg::Explore(false)))}>
+                    { Icon::Book.html() }{ tr!("Story") }
+                </button>
+            }
             { share.filter(|_| is_wide).map(|items| menu(Icon::Share, tr!("Share"), items)) }
             { main_menu(&props.settings, &props.set_settings, first, props.reference_items()) }
             <button type="button" class="button raised look-inside" aria-pressed={props.is_inside_open.to_string()}
@@ -176,58 +174,6 @@ impl BarProps {
         };
 
         html! { <Menu class="picker" button="button" {label}>{ items }</Menu> }
-    }
-
-    fn experiment_items(&self) -> Option<Html> {
-        let PlayerContent::Lab { runs, offers_fault_search: searches, has_order_search, .. } =
-            &self.subject
-        else {
-            return None;
-        };
-
-        let run = |run: &RunTab| {
-            let id = run.id;
-            let origin = run.origin.as_ref().map(|origin| {
-                tr!("from “{run}” at {time}", run = origin.from.name(), time = origin.time)
-            });
-            let item =
-                MenuItem::new(Icon::Play, run.name.clone()).with_note(origin.unwrap_or_default());
-            item.with_current(run.current)
-                .into_button(self.dispatch_on_click(move || Msg::from(Edit::SwitchRun(id))))
-        };
-
-        Some(html! {
-            <>
-                if *searches {
-                    {
-                        MenuItem::new(Icon::Bolt, tr!("Break it for me"))
-                            .with_description(tr!("Find the smallest fault that does harm"))
-                            .into_button(self.open_dialog_callback(Dialog::FaultSearch))
-                    }
-                }
-                if *searches && *has_order_search {
-                    {
-                        MenuItem::new(Icon::Shield, tr!("Try every order"))
-                            .with_description(tr!("Check all runs of a small setup"))
-                            .into_button(self.open_dialog_callback(Dialog::OrderSearch))
-                    }
-                }
-                {
-                    MenuItem::new(Icon::BarChart, tr!("Run many seeds"))
-                        .with_description(tr!("See typical and rare outcomes"))
-                        .into_button(self.open_dialog_callback(Dialog::Seeds))
-                }
-                if runs.len() > 1 {
-                    <p class="eyebrow">{ tr!("Your runs") }</p>
-                    <div class="runs">{ for runs.iter().map(run) }</div>
-                    {
-                        MenuItem::new(Icon::Columns, tr!("Show my runs side by side")).into_button(
-                            self.dispatch_on_click(|| Msg::Comparison(ComparisonMsg::CompareSavedRuns))
-                        )
-                    }
-                }
-            </>
-        })
     }
 
     fn share_items(&self) -> Option<Html> {

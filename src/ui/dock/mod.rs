@@ -1,4 +1,5 @@
-//! The dock below the stage: suggested actions and main settings. On a phone, the verbs of a selection replace them.
+//! The dock, in the console's row: the suggested actions, *What if…* and *Options*. Below a narrow picture, the verbs of a
+//! selection replace the actions.
 
 mod options;
 mod partition;
@@ -15,27 +16,22 @@ use yew::prelude::{
 use faultline_controller::{DockButton, Shared};
 use faultline_play::RunId;
 use faultline_play::share::embed::options::Action;
-use faultline_sim::language::translate;
 use faultline_sim::stage::SuggestedAction;
-use faultline_sim::{Input, Scene, msg, tr};
+use faultline_sim::{Input, Scene, tr};
 
 use crate::allowed::AllowedActions;
 use crate::browser;
-use crate::number::px;
 use crate::state::{ComparisonMsg, Edit, Layout, Msg, PartitionDraft, PartitionEdit, StoryMsg};
 use crate::widgets::menu::MenuItem;
-use crate::widgets::{Icon, Menu};
+use crate::widgets::{Icon, Menu, apply_on_click};
 
 use options::MenuSettings;
 pub use settings::DockSettings;
-use settings::InlineSettings;
+use settings::MainSetting;
 pub use story::{StoryBar, invitation};
 pub use verbs::{VerbRow, Verbs};
 pub use waiting::WaitingControls;
 pub use what_if::WhatIf;
-
-/// The label of the button that opens the partition editor, unless a suggested action has the same one.
-const SPLIT: &str = msg!("Split the network");
 
 /// Properties of [`Dock`].
 #[derive(Clone, PartialEq, Properties)]
@@ -56,10 +52,8 @@ pub struct DockProps {
     pub leaves_comparison: bool,
     /// Whether the first suggested action is the next press of the lab's story.
     pub is_story: bool,
-    /// Whether the dock replaces the story's bar, and has a button that returns to it.
-    pub has_story_bar: bool,
-    /// Whether an action has taken over from that story. A selection then has the button too.
-    pub has_left_story: bool,
+    /// Whether the actions apply to several runs.
+    pub is_compared: bool,
     /// Whether the actions belong to a lesson's task. If so, all actions are shown and none is emphasized.
     pub is_task: bool,
     pub allowed: AllowedActions,
@@ -67,12 +61,12 @@ pub struct DockProps {
     /// The run, and the number of its actions before the playhead.
     pub past_actions: (RunId, usize),
     pub settings: DockSettings,
-    /// Size class of the space available to the dock.
+    /// Size class of the window.
     pub layout: Layout,
     pub dispatch: Callback<Msg>,
 }
 
-/// The actions and settings below the stage.
+/// The actions, and beside them *Options*.
 #[component]
 pub fn Dock(props: &DockProps) -> Html {
     // While the pointer rests on a suggestion, only an action changes the suggestions. A touch leaves `:hover` behind.
@@ -95,41 +89,33 @@ pub fn Dock(props: &DockProps) -> Html {
     let props = &props;
     let onpointermove =
         move |event: PointerEvent| *can_hover.borrow_mut() = event.pointer_type() != "touch";
+    let (shown, others) = props.divide_buttons();
     let (mode, content) = match (&props.groups, &props.verbs) {
         (Some(groups), _) => ("busy", partition::partition_editor(props, groups)),
-        (None, None) => ("idle", props.render_suggestions()),
-        // A task's buttons stay visible while something is selected.
+        (None, None) => ("idle", props.render_suggestions(&shown)),
+        // A task's buttons stay in reach while something is selected.
         (None, Some(verbs)) if props.is_task => {
-            let offers = props.buttons.iter().map(|button| props.action_button(button, false));
-            ("busy", html! { <>{ verbs.render() }<>{ for offers }</>{ props.moves.clone() }</> })
+            let offers = shown.iter().map(|button| props.action_button(button, false));
+            ("busy", html! { <>{ verbs.render(offers.collect()) }{ props.moves.clone() }</> })
         }
-        (None, Some(verbs)) => ("busy", verbs.render()),
+        (None, Some(verbs)) => ("busy", verbs.render(Html::default())),
     };
 
-    // Tall settings give way to a selection's buttons, but their height stays, so that the picture does not grow.
-    let least_height = use_mut_ref(|| None);
-    if mode == "idle" {
-        *least_height.borrow_mut() = None;
-    } else if let Some(idle) = browser::query_selector(".dock.idle") {
-        *least_height.borrow_mut() = Some(idle.get_bounding_client_rect().height());
-    }
-    let style = least_height.borrow().map(|height| format!("min-height:{}px", px(height)));
-
-    html! {
+    html! { <>
         <div
             class={classes!("dock", mode)}
-            ~style={style.unwrap_or_default()}
-            data-room={props.layout.id()}
+            id={props.is_compared.then_some("region-acts")}
+            tabindex={props.is_compared.then_some("-1")}
             data-dock=""
             data-stage=""
             role="group"
-            aria-label={tr!("Actions")}
+            aria-label={if props.is_compared { tr!("Actions in all runs") } else { tr!("Actions") }}
             {onpointermove}
         >
             { content }
-            if mode == "busy" && props.has_left_story && props.groups.is_none() { { props.story_button() } }
         </div>
-    }
+        { props.render_options(&others) }
+    </> }
 }
 
 impl DockProps {
@@ -146,9 +132,8 @@ impl DockProps {
         if self.is_story && self.actions().next() == Some(act) {
             return self.on_click(|| Msg::from(StoryMsg::Advance));
         }
-        let inputs = act.inputs.clone();
         let edit = if is_main { Edit::ApplyMainAction } else { Edit::ApplyInputs };
-        self.on_click(move || Msg::from(edit(inputs.clone())))
+        apply_on_click(&self.dispatch, act.inputs.clone(), edit)
     }
 
     /// Returns whether the first two actions fit side by side on a phone, each on at most two lines.
@@ -158,27 +143,28 @@ impl DockProps {
             <= CHARACTERS_MAX
     }
 
-    /// Returns how many suggested actions get a button, and whether "Split the network" does.
-    fn button_counts(&self) -> (usize, bool) {
-        let is_ring = self.scene.shows_network();
-        let has_way_back = self.has_story_bar || self.leaves_comparison;
-        // "Split the network" gets its own button only if the stage shows the network.
+    /// Returns how many suggested actions get a button.
+    fn button_count(&self) -> usize {
         match self.layout {
-            _ if self.is_task => (self.buttons.len(), true),
-            _ if self.tools.is_some() => (usize::from(self.is_story), false),
-            _ if self.moves.is_some() => (1 + usize::from(self.layout == Layout::Wide), false),
-            Layout::Wide if is_ring => (3, !has_way_back || self.buttons.len() < 3),
-            Layout::Wide => (2, false),
-            Layout::Medium => (2, is_ring && !has_way_back),
-            Layout::Phone if has_way_back || self.what_if.is_some() => (1, false),
-            Layout::Phone if !self.two_labels_fit_phone() => (1, false),
-            Layout::Phone => (2, is_ring && self.actions().count() < 2),
+            _ if self.is_task => self.buttons.len(),
+            _ if self.tools.is_some() => usize::from(self.is_story),
+            _ if self.moves.is_some() => 1,
+            Layout::Wide if self.scene.shows_network() && !self.leaves_comparison => 3,
+            Layout::Phone if self.leaves_comparison || !self.two_labels_fit_phone() => 1,
+            _ => 2,
         }
     }
 
-    /// Renders the suggested actions and the settings. Items that do not fit go into its menu.
-    fn render_suggestions(&self) -> Html {
-        let (count, shows_split) = self.button_counts();
+    /// Returns whether the partition editor has a button in the dock. A phone has one in any lab, because a finger
+    /// draws only in that editor.
+    fn shows_split(&self) -> bool {
+        let has_room = self.tools.is_none() && self.moves.is_none();
+        self.is_task || has_room && (self.scene.shows_network() || self.layout == Layout::Phone)
+    }
+
+    /// Returns the suggested actions that get a button, and the others.
+    fn divide_buttons(&self) -> (Vec<&DockButton>, Vec<&DockButton>) {
+        let count = self.button_count();
         // A single place is too valuable for a disabled button.
         let mut buttons: Vec<_> =
             self.buttons.iter().filter(|it| it.is_offered || count > 1).collect();
@@ -194,76 +180,63 @@ impl DockProps {
             buttons.swap(count - 1, index);
         }
 
-        let (shown, others) = buttons.split_at(count.min(buttons.len()));
-        let others = others.iter().filter(|it| it.is_offered).map(|it| &it.action);
+        let others = buttons.split_off(count.min(buttons.len()));
+        (buttons, others)
+    }
+
+    /// Returns the label of the button that opens the partition editor, and its short form.
+    fn split_labels(&self) -> (&'static str, &'static str) {
+        let offers_split = self.actions().any(|act| {
+            matches!(act.inputs[..], [Input::Partition(ref groups)] if groups.iter().all(|it| it.len() > 1))
+        });
+        if offers_split {
+            (tr!("Choose groups"), tr!("short for “Choose groups”" => "Groups"))
+        } else {
+            (tr!("Split the network"), tr!("short for “Split the network”" => "Split"))
+        }
+    }
+
+    fn on_split(&self) -> Callback<MouseEvent> {
+        self.on_click(|| Msg::from(Edit::Partition(PartitionEdit::ToggleEditor)))
+    }
+
+    /// Renders the suggested actions, and after them the buttons that keep their places.
+    fn render_suggestions(&self, shown: &[&DockButton]) -> Html {
         let is_main = |it: &&DockButton| {
             it.is_offered && (self.is_story || action_icon(&it.action) == Icon::Bolt)
         };
         let breaking = if !self.is_task { shown.iter().position(is_main) } else { None };
-        let split = self.on_click(|| Msg::from(Edit::Partition(PartitionEdit::ToggleEditor)));
-        let offers_split = self.actions().any(|act| {
-            matches!(act.inputs[..], [Input::Partition(ref groups)] if groups.iter().all(|it| it.len() > 1))
-        });
-        let split_label = if offers_split { tr!("Choose groups") } else { translate(SPLIT) };
-        let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
-        let heal = SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]);
-        let heal = (is_cut
-            && self.allowed.includes(&Input::HealAll)
-            && self.actions().all(|action| action.inputs != heal.inputs))
-        .then_some(heal);
-        let items = others.chain(&heal).map(|act| {
-            html! {
-                <div class={action_class(act)}>
-                    { MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act, false)) }
-                </div>
-            }
-        });
-        let items: Vec<Html> = items.collect();
-        let is_wide = self.layout == Layout::Wide;
-        let switch = self.settings.render_network_switch();
-        let has_room = is_wide && self.moves.is_none() && !self.leaves_comparison;
-        let in_dock = if has_room { 2 - usize::from(switch.is_some()) } else { 0 };
-        let has_settings = self.settings.has_settings_for_menu(in_dock);
+        let buttons = shown
+            .iter()
+            .enumerate()
+            .map(|(index, it)| self.action_button(it, breaking == Some(index)));
+
+        let (split, short_split) = self.split_labels();
+        let has_other_controls = self.tools.is_some() || self.moves.is_some();
+        let shows_setting = self.layout == Layout::Wide
+            && !has_other_controls
+            && !self.shows_split()
+            && !self.leaves_comparison;
 
         html! {
             <>
-                <>
-                    {
-                        for shown.iter()
-                            .enumerate()
-                            .map(|(index, act)| self.action_button(act, breaking == Some(index)))
+                <div class="offers">
+                    <>{ for buttons }</>
+                    if shown.is_empty() && !has_other_controls && self.allowed.needs_selection() {
+                        <p class="hint">{ tr!("Select something in the picture.") }</p>
                     }
-                </>
-                if let Some(tools) = &self.tools {
-                    { tools.clone() }
-                } else if let Some(moves) = &self.moves {
-                    { moves.clone() }
-                } else if shown.is_empty() && self.allowed.needs_selection() {
-                    <p class="hint">{ tr!("Select something in the picture.") }</p>
-                }
-                if shows_split {
-                    <button type="button" class={classes!("button", Action::Partition.class())} onclick={split.clone()}>
-                        { Icon::Split.html() }<span>{ split_label }</span>
+                </div>
+                { self.tools.clone().or(self.moves.clone()) }
+                if self.shows_split() {
+                    <button type="button" class={classes!("button", "split", Action::Partition.class())}
+                        aria-label={split} onclick={self.on_split()}>
+                        <span data-short={short_split}><span>{ split }</span></span>
                     </button>
                 }
+                if shows_setting { <MainSetting settings={self.settings.clone()} /> }
                 { self.what_if.as_ref().map(|it| it.render(&self.dispatch)) }
-                <InlineSettings settings={self.settings.clone()} {in_dock} />
-                { switch.clone().filter(|_| is_wide) }
-                if has_settings || !items.is_empty() || !shows_split {
-                    <Menu class="more end up" label={html! { <>{ Icon::Sliders.html() }{ tr!("Options") }</> }}>
-                        <div>{ for items }</div>
-                        if !shows_split {
-                            <div class={Action::Partition.class()}>
-                                { MenuItem::new(Icon::Split, split_label).into_button(split) }
-                            </div>
-                        }
-                        { switch.filter(|_| !is_wide) }
-                        <MenuSettings settings={self.settings.clone()} {in_dock} />
-                    </Menu>
-                }
-                if self.has_story_bar { { self.story_button() } }
                 if self.leaves_comparison {
-                    <button type="button" class="button quiet to-story"
+                    <button type="button" class="button quiet leave"
                         onclick={self.on_click(|| Msg::Comparison(ComparisonMsg::Close))}>
                         { tr!("Back to one run") }
                     </button>
@@ -272,15 +245,43 @@ impl DockProps {
         }
     }
 
-    fn story_button(&self) -> Html {
+    /// Renders *Options*: the settings, and the actions for which the dock has no room.
+    fn render_options(&self, others: &[&DockButton]) -> Html {
+        let is_cut = self.scene.links.iter().any(|link| link.cut || link.settings.is_some());
+        let heal = SuggestedAction::new(tr!("Heal the network"), vec![Input::HealAll]);
+        let heal = (is_cut
+            && self.allowed.includes(&Input::HealAll)
+            && self.actions().all(|action| action.inputs != heal.inputs))
+        .then_some(heal);
+
+        let actions = others.iter().filter(|it| it.is_offered).map(|it| &it.action).chain(&heal);
+        let items = actions.map(|act| {
+            html! {
+                <div class={action_class(act)}>
+                    { MenuItem::new(action_icon(act), act.label.clone()).into_button(self.on_action(act, false)) }
+                </div>
+            }
+        });
+        let items: Vec<Html> = items.collect();
+
         html! {
-            <button
-                type="button"
-                class="button quiet to-story"
-                onclick={self.on_click(|| Msg::from(StoryMsg::Explore(false)))}
-            >
-                { tr!("Back to the story") }
-            </button>
+            if self.settings.has_any() || !items.is_empty() || !self.shows_split() {
+                <Menu class="options" is_panel=true label={html! { <>{ Icon::Sliders.html() }{ tr!("Options") }</> }}>
+                    <header>
+                        <h2>{ tr!("Options") }</h2>
+                        <button type="button" class="button small square quiet closes-menu" aria-label={tr!("Close")}>
+                            { Icon::Cross.html() }
+                        </button>
+                    </header>
+                    <div>{ for items }</div>
+                    if !self.shows_split() {
+                        <div class={Action::Partition.class()}>
+                            { MenuItem::new(Icon::Split, self.split_labels().0).into_button(self.on_split()) }
+                        </div>
+                    }
+                    <MenuSettings settings={self.settings.clone()} />
+                </Menu>
+            }
         }
     }
 
@@ -290,7 +291,6 @@ impl DockProps {
             <button type="button" class={classes!("button", "offered", is_main.then_some("break"), action_class(act))}
                 disabled={!button.is_offered} onclick={self.on_action(act, is_main)}
                 title={act.label.clone()} aria-label={act.label.clone()}>
-                { action_icon(act).html() }
                 <span data-short={act.short_label.clone()}><span>{ act.label.clone() }</span></span>
             </button>
         }

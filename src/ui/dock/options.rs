@@ -1,4 +1,4 @@
-//! The settings under *Options*: the basic ones first, then the others, the faulty implementations, and the seed.
+//! The settings under *Options*: those of the lab's mechanism, the other groups, the faulty implementations, and the seed.
 
 use yew::prelude::{Event, Html, MouseEvent, Properties, component, html};
 
@@ -12,55 +12,52 @@ use crate::browser;
 use crate::collapsible::Collapsible;
 use crate::state::{Edit, Msg, NotifyMsg};
 use crate::widgets::menu::MenuItem;
-use crate::widgets::{Icon, explain_course, group_params, render_prose};
+use crate::widgets::{Icon, explain_course, render_prose};
 
 use super::DockSettings;
-
-/// Number of basic settings, in the dock and its menu together.
-const BASIC_SETTINGS: usize = 5;
 
 /// Properties of [`MenuSettings`].
 #[derive(PartialEq, Properties)]
 pub struct MenuSettingsProps {
     pub settings: DockSettings,
-    /// Number of settings that the dock itself shows.
-    pub in_dock: usize,
 }
 
-/// The settings in the dock's menu.
+/// The settings under *Options*.
 #[component]
-pub fn MenuSettings(MenuSettingsProps { settings, in_dock }: &MenuSettingsProps) -> Html {
+pub fn MenuSettings(MenuSettingsProps { settings }: &MenuSettingsProps) -> Html {
     let is_other = |param: &&Param| {
         !param.is_network_switch() && settings.live_params.iter().all(|(live, _)| live != param)
     };
     let others = settings.setup.iter().flat_map(|setup| {
         setup.lab().params.iter().filter(is_other).map(|param| (param, setup.param(param.name)))
     });
-    let all = group_params(&settings.live_params.iter().copied().chain(others).collect::<Vec<_>>());
-    let in_dock = group_params(&settings.live_params).len().min(*in_dock);
-    let basic = all.iter().take(BASIC_SETTINGS).skip(in_dock);
+    let all: Vec<_> = settings.live_params.iter().copied().chain(others).collect();
 
-    // The ends of a range are repeated one by one, because its slider has no fields and reaches only the usual values.
-    let more = all
-        .iter()
-        .enumerate()
-        .filter(|(index, params)| *index >= BASIC_SETTINGS || params.len() > 1);
-    let more: Vec<Html> = more
-        .flat_map(|(_, params)| params)
-        .map(|setting| {
-            html! { <>
-                { settings.render_setting(vec![*setting]) }
-                <p class="meaning">{ render_prose(translate(setting.0.meaning)) }</p>
-            </> }
-        })
-        .collect();
+    let mut groups: Vec<&'static str> = Vec::new();
+    for (param, _) in &all {
+        if !groups.contains(&param.group) {
+            groups.insert(if param.group.is_empty() { 0 } else { groups.len() }, param.group);
+        }
+    }
+
+    let render_group = |(index, group): (usize, &&'static str)| {
+        let summary = translate(if group.is_empty() { settings.lab.title } else { group });
+        html! {
+            <Collapsible key={*group} {summary} subject={tr!("settings")} starts_open={index == 0}>
+                for setting in all.iter().filter(|(param, _)| param.group == *group) {
+                    <div key={setting.0.name}>
+                        { settings.render_setting(vec![*setting], true) }
+                        <p class="meaning">{ render_prose(translate(setting.0.meaning)) }</p>
+                    </div>
+                }
+            </Collapsible>
+        }
+    };
 
     html! { <>
-        <div>{ for basic.map(|params| settings.render_setting(params.clone())) }</div>
+        { settings.render_network_switch() }
+        <div class="setting-groups">{ for groups.iter().enumerate().map(render_group) }</div>
         if let Some(setup) = &settings.setup {
-            if !more.is_empty() {
-                <Collapsible summary={tr!("More settings")}>{ for more }</Collapsible>
-            }
             if setup.lab().variants.len() > 1 {
                 <Collapsible summary={tr!("Faulty implementations")}>
                     <>{ for setup.lab().variants.iter().map(|it| render_variant(settings, setup, it)) }</>

@@ -32,7 +32,6 @@ pub fn partition_editor(props: &DockProps, groups: &PartitionDraft) -> Html {
     });
     html! {
         <>
-            <p class="hint">{ tr!("Draw a line, or select nodes to change their side.") }</p>
             <button
                 type="button"
                 class="button break"

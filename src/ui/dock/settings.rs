@@ -27,13 +27,17 @@ pub struct DockSettings {
 }
 
 impl DockSettings {
-    /// Returns whether any settings are left for the menu when the dock shows `count` of them.
-    pub fn has_settings_for_menu(&self, count: usize) -> bool {
-        self.setup.is_some() || group_params(&self.live_params).len() > count
+    /// Returns whether *Options* has any settings.
+    pub fn has_any(&self) -> bool {
+        self.setup.is_some() || !self.live_params.is_empty() || self.is_network_manual.is_some()
     }
 
     /// Renders a setting. Changing a live parameter affects the current run. Any other parameter replays the run.
-    pub(super) fn render_setting(&self, params: Vec<(&'static Param, u64)>) -> Html {
+    pub(super) fn render_setting(
+        &self,
+        params: Vec<(&'static Param, u64)>,
+        has_field: bool,
+    ) -> Html {
         let can_replay = self.setup.is_some();
         let onchange = self.dispatch.reform(
             move |changed: Result<(&'static Param, u64), String>| match changed {
@@ -57,7 +61,7 @@ impl DockSettings {
 
         html! {
             <div {key} class="replayable" title={AuthorText::new(translate(params[0].0.meaning)).to_plain()}>
-                <Setting lab={self.lab} params={params.clone()} {onchange} />
+                <Setting lab={self.lab} params={params.clone()} {has_field} {onchange} />
                 if let Some(onclick) = replay {
                     <button type="button" class="button small raised" {onclick}>
                         { Icon::Restart.html() }{ tr!("Replay with this value") }
@@ -81,7 +85,7 @@ impl DockSettings {
         };
 
         html! {
-            <div key={param.name} class="setting replays" role="group" aria-label={translate(param.label)}>
+            <div key={param.name} class="setting choices" role="group" aria-label={translate(param.label)}>
                 <span aria-hidden="true">{ translate(param.label) }</span>
                 <div class="segments">{ for (0..).zip(param.choices).map(button) }</div>
             </div>
@@ -119,30 +123,24 @@ impl DockSettings {
     }
 }
 
-/// Properties of [`InlineSettings`].
+/// Properties of [`MainSetting`].
 #[derive(PartialEq, Properties)]
-pub struct InlineSettingsProps {
+pub struct MainSettingProps {
     pub settings: DockSettings,
-    pub in_dock: usize,
 }
 
-/// The settings shown directly in the dock: of the settings that can change during a run, the first `in_dock` are
-/// shown.
+/// The lab's first setting, for the dock itself.
 #[component]
-pub fn InlineSettings(props: &InlineSettingsProps) -> Html {
-    let shown: Vec<Html> = group_params(&props.settings.live_params)
-        .into_iter()
-        .take(props.in_dock)
-        .map(|params| match params[..] {
-            [(param, value)] if !param.live && !param.choices.is_empty() => {
-                props.settings.render_replay_choice(param, value)
-            }
-            _ => props.settings.render_setting(params),
-        })
-        .collect();
-
-    if shown.is_empty() {
+pub fn MainSetting(MainSettingProps { settings }: &MainSettingProps) -> Html {
+    let Some(params) = group_params(&settings.live_params).into_iter().next() else {
         return crate::widgets::empty_view();
-    }
-    html! { <div class="dock-settings act-load">{ for shown }</div> }
+    };
+
+    let control = match params[..] {
+        [(param, value)] if !param.live && !param.choices.is_empty() => {
+            settings.render_replay_choice(param, value)
+        }
+        _ => settings.render_setting(params, false),
+    };
+    html! { <div class="dock-settings act-load">{ control }</div> }
 }

@@ -1,4 +1,4 @@
-//! The story's bar, which replaces the dock: the position, the figures, and the buttons that move between the stops.
+//! The story's bar, which takes the place of the console's row: the position, the figures, and the buttons that move between the stops.
 
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
@@ -9,7 +9,7 @@ use faultline_sim::language::translate;
 use faultline_sim::{tr, trn};
 
 use crate::sequence::StoryEnd;
-use crate::state::{Layout, Msg, PlaybackMsg, StoryMsg};
+use crate::state::{Msg, PlaybackMsg, StoryMsg};
 use crate::widgets::{Icon, render_prose};
 
 /// Returns the hint of a first visit. A finger draws only in the partition editor.
@@ -29,13 +29,11 @@ pub struct StoryBar<'a> {
 }
 
 impl StoryBar<'_> {
-    /// Renders the bar for the width of the stage, with or without the buttons that move.
-    pub fn render(&self, room: Layout, has_buttons: bool) -> Html {
+    pub fn render(&self) -> Html {
         let is_opening = self.state.progress.position() == 0;
         html! {
             <div
                 class={classes!("dock", "idle", "story-bar", is_opening.then_some("is-opening"))}
-                data-room={room.id()}
                 data-dock=""
                 data-stage=""
                 role="group"
@@ -44,9 +42,7 @@ impl StoryBar<'_> {
                 { self.render_position() }
                 { self.render_stops() }
                 { self.render_middle() }
-                if has_buttons {
-                    <div class="moves">{ self.render_play() }{ self.render_back() }{ self.render_button() }</div>
-                }
+                <div class="moves">{ self.render_play() }{ self.render_back() }{ self.render_button() }</div>
                 if self.state.next == NextMove::End {
                     <button type="button" class="button explore play-yourself"
                         onclick={self.on_click(StoryMsg::OpenPlayground)}>
@@ -147,7 +143,6 @@ impl StoryBar<'_> {
         }
     }
 
-    /// Renders *Play*, which the style sheet shows only while it hides the timeline.
     fn render_play(&self) -> Html {
         let icon = if self.is_playing { Icon::Pause } else { Icon::Play };
         let label = if self.is_playing { tr!("Pause") } else { tr!("Play") };
@@ -180,7 +175,7 @@ impl StoryBar<'_> {
         }
     }
 
-    pub fn render_button(&self) -> Html {
+    fn render_button(&self) -> Html {
         let label = match &self.state.next {
             NextMove::Press(button) => button.label.as_str(),
             NextMove::Continue => tr!("Next"),

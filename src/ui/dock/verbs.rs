@@ -18,7 +18,7 @@ use crate::browser;
 use crate::keyboard_nav::selection_selector;
 use crate::number::px;
 use crate::state::{Dialog, Edit, Msg, PanelMsg, Selection, SelectionMsg};
-use crate::widgets::{Icon, request_button};
+use crate::widgets::{Icon, apply_on_click, request_button};
 
 /// Selector of what the row avoids: the nodes, the links, and the logs that a write will change.
 const KEPT_CLEAR: &str = "[data-node], [data-link], [data-part=logs], [data-part$=entries]";
@@ -70,7 +70,8 @@ impl Verbs {
         Verbs { lab, selection, title, verbs, offers_request, has_more, dispatch }
     }
 
-    pub(super) fn render(&self) -> Html {
+    /// Renders the verbs, and after them the `buttons` of a task.
+    pub(super) fn render(&self, buttons: Html) -> Html {
         let send = |msg: fn() -> Msg| self.dispatch.reform(move |_: MouseEvent| msg());
         let why = match self.selection {
             Selection::Request(it) => Some(self.dispatch.reform(move |_: MouseEvent| {
@@ -79,8 +80,11 @@ impl Verbs {
             _ => None,
         };
 
+        // The picture outlines these, so only a screen reader needs their title.
+        let is_evident =
+            matches!(self.selection, Selection::Node(_) | Selection::Link(..) | Selection::Crack);
         html! { <>
-            <p class="dock-title">{ &self.title }</p>
+            <p class={classes!("dock-title", is_evident.then_some("unseen"))}>{ &self.title }</p>
             <div class="verb-list">
                 <>{ for self.verbs.iter().enumerate().map(|(index, verb)| self.render_verb(index, verb)) }</>
                 if let Some(node) = self.selection.node().filter(|_| self.offers_request) {
@@ -95,6 +99,7 @@ impl Verbs {
                         { tr!("More…") }
                     </button>
                 }
+                { buttons }
             </div>
             <button type="button" class="button quiet done" aria-label={tr!("Deselect")}
                 onclick={send(|| SelectionMsg::Select(Selection::Nothing).into())}>
@@ -108,9 +113,7 @@ impl Verbs {
         let is_main = self.verbs.first() == Some(verb)
             && verb.kind != VerbKind::Other
             && verb.inputs[0].is_fault();
-        let inputs = verb.inputs.clone();
-        let onclick =
-            self.dispatch.reform(move |_: MouseEvent| Edit::ApplyInputs(inputs.clone()).into());
+        let onclick = apply_on_click(&self.dispatch, verb.inputs.clone(), Edit::ApplyInputs);
         html! {
             <button key={index} type="button" class={classes!("button", is_main.then_some("break"))} {onclick}
                 aria-label={verb.name.clone()} title={verb.name.clone()}>{ &verb.label }</button>
@@ -188,12 +191,10 @@ pub fn VerbRow(VerbRowProps { verbs, stage, layout }: &VerbRowProps) -> Html {
         }
     });
 
-    let is_evident =
-        matches!(verbs.selection, Selection::Node(_) | Selection::Link(..) | Selection::Crack);
     html! {
-        <div class={classes!("verbs", is_evident.then_some("is-evident"))} ref={row} data-dock="" data-stage=""
+        <div class="verbs" ref={row} data-dock="" data-stage=""
             role="group" aria-label={tr!("Actions")}>
-            { verbs.render() }
+            { verbs.render(Html::default()) }
         </div>
     }
 }

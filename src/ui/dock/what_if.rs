@@ -1,4 +1,4 @@
-//! The menu *What if…*: the lab's questions, its best scenarios, and the dialogs for any other comparison.
+//! The menu *What if…*: the lab's questions, the dialogs for any other comparison, and the searches.
 
 use yew::prelude::{Callback, Html, classes, html};
 
@@ -8,13 +8,10 @@ use faultline_play::analysis::compare::Question;
 use faultline_sim::language::translate;
 use faultline_sim::tr;
 
-use crate::route::{compare_hash, find_listing, scenario_hash};
+use crate::route::{compare_hash, find_listing};
 use crate::state::{ComparisonMsg, Dialog, Msg, PanelMsg};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu};
-
-/// Number of the lab's first scenarios that the menu lists.
-const SCENARIOS_SHOWN: usize = 4;
 
 /// The contents of the menu.
 #[derive(Clone, PartialEq)]
@@ -24,10 +21,12 @@ pub struct WhatIf {
     questions: Vec<(String, Question)>,
     /// The id of the question that the page is answering.
     current: Option<&'static str>,
+    /// The dialogs that try many runs.
+    searches: Vec<Dialog>,
 }
 
 impl WhatIf {
-    pub fn new(session: &Session, current: Option<&Question>) -> WhatIf {
+    pub fn new(session: &Session, current: Option<&Question>, searches: Vec<Dialog>) -> WhatIf {
         let mut questions: Vec<(String, Question)> = Vec::new();
         for question in Question::all(session.lab()).into_iter().filter(|it| it.applies_to(session))
         {
@@ -36,7 +35,7 @@ impl WhatIf {
                 questions.push((title, question));
             }
         }
-        WhatIf { lab: session.lab(), questions, current: current.map(|it| it.id) }
+        WhatIf { lab: session.lab(), questions, current: current.map(|it| it.id), searches }
     }
 
     pub fn render(&self, dispatch: &Callback<Msg>) -> Html {
@@ -48,25 +47,40 @@ impl WhatIf {
                 dispatch.reform(move |_| Msg::Comparison(ComparisonMsg::Ask(question.clone()))),
             )
         };
-        let dialog = |icon, text: &'static str, dialog| {
-            let open = dispatch.reform(move |_| Msg::Panel(PanelMsg::SetDialog(Some(dialog))));
-            MenuItem::new(icon, text).into_button(open)
+        let open = |dialog| dispatch.reform(move |_| Msg::Panel(PanelMsg::SetDialog(Some(dialog))));
+        let dialog =
+            |icon, text: &'static str, dialog| MenuItem::new(icon, text).into_button(open(dialog));
+        let search = |dialog: &Dialog| {
+            let (icon, text, description) = match dialog {
+                Dialog::FaultSearch => (
+                    Icon::Bolt,
+                    tr!("Break it for me"),
+                    tr!("Find the smallest fault that does harm"),
+                ),
+                Dialog::OrderSearch => {
+                    (Icon::Shield, tr!("Try every order"), tr!("Check all runs of a small setup"))
+                }
+                _ => (Icon::BarChart, tr!("Run many seeds"), tr!("See typical and rare outcomes")),
+            };
+            MenuItem::new(icon, text).with_description(description).into_button(open(*dialog))
         };
 
-        let lab = self.lab;
         html! {
-            <Menu class="what-if up" button={classes!("button")} label={html! { { tr!("What if…") } }}>
-                <p class="eyebrow">{ tr!("Your actions, side by side") }</p>
-                <div class="questions">{ for self.questions.iter().map(question) }</div>
-                <p class="eyebrow">{ tr!("Scenarios") }</p>
-                for scenario in lab.scenarios.iter().take(SCENARIOS_SHOWN) {
-                    { MenuItem::new(Icon::Play, translate(scenario.title)).into_link(&scenario_hash(lab, scenario)) }
-                }
-                { self.render_pairs() }
-                <hr />
-                { dialog(Icon::Sliders, tr!("Change any setting"), Dialog::ChangeSettings) }
-                if lab.variants.len() > 1 {
-                    { dialog(Icon::Code, tr!("Faulty implementations"), Dialog::Variants) }
+            <Menu class="what-if end up" button={classes!("button")} label={html! { { tr!("What if…") } }}>
+                <div>
+                    <p class="eyebrow">{ tr!("Your actions, side by side") }</p>
+                    <div class="questions">{ for self.questions.iter().map(question) }</div>
+                    { self.render_pairs() }
+                    { dialog(Icon::Sliders, tr!("Change any setting"), Dialog::ChangeSettings) }
+                    if self.lab.variants.len() > 1 {
+                        { dialog(Icon::Code, tr!("Faulty implementations"), Dialog::Variants) }
+                    }
+                </div>
+                if !self.searches.is_empty() {
+                    <div class="searches">
+                        <p class="eyebrow">{ tr!("Many runs") }</p>
+                        <>{ for self.searches.iter().map(search) }</>
+                    </div>
                 }
             </Menu>
         }

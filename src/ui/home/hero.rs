@@ -1,4 +1,4 @@
-//! The top of the front page: a cluster of five Raft servers, run by the real engine. The visitor can kill and split them.
+//! The top of the front page: five Raft servers and a user, run by the real engine. The visitor can kill and split them.
 
 use gloo_render::AnimationFrame;
 use yew::prelude::*;
@@ -16,8 +16,7 @@ use crate::player::{RunView, ViewOptions};
 use crate::route::{find_listing, lab_hash};
 use crate::stage::{RingStage, RingStageProps};
 use crate::state::{BrowserEvent, Edit, Msg, SPEEDS, Selection};
-use crate::widgets::Icon;
-use crate::widgets::filter_map_callback;
+use crate::widgets::{Icon, apply_on_click};
 
 /// Id of the lab that the demo runs.
 pub const LAB: &str = "raft";
@@ -27,6 +26,9 @@ const SPEED_INDEX: usize = 6;
 
 /// Initial simulated time, by which the cluster has a leader.
 const START_TIME: Time = Time(400_000);
+
+/// The user's mean time between two requests. It is shorter than an election, so that the user has to wait for one.
+const THINK_MS: u64 = 40;
 
 /// Maximum wall-clock time by which one animation frame advances playback, in milliseconds.
 const MAX_FRAME_DURATION_MS: f64 = 100.0;
@@ -114,7 +116,7 @@ impl Component for Hero {
                 HeroMsg::Stage(Msg::Control(Message::Edit(Edit::ApplyInputs(inputs)))),
                 Some((session, _)),
             ) => {
-                // Ignore errors: a double click may repeat an action, which the session rejects.
+                // The demo has no place for an error, and the picture shows that nothing has changed.
                 inputs.into_iter().for_each(|input| drop(session.act(input)));
                 self.headline = None;
                 self.is_playing = true;
@@ -226,7 +228,8 @@ fn new_demo_session() -> Option<Session> {
 /// Returns the demo's run at its initial time.
 pub fn start(lab: &'static Lab) -> Option<Session> {
     let mut setup = Setup::new(lab, 1);
-    setup.set_param("clients", 0).ok()?;
+    setup.set_param("clients", 1).ok()?;
+    setup.set_param("think_ms", THINK_MS).ok()?;
     let mut session = Session::new(setup).ok()?;
     session.seek_time(START_TIME);
     Some(session)
@@ -286,9 +289,7 @@ impl Hero {
         };
 
         let is_disabled = input.is_none().to_string();
-        let onclick = filter_map_callback(&self.dispatch, move |_: MouseEvent| {
-            Some(Msg::from(Edit::ApplyInputs(vec![input.clone()?])))
-        });
+        let onclick = apply_on_click(&self.dispatch, Vec::from_iter(input), Edit::ApplyInputs);
         html! {
             <button type="button" class={classes!("button", "large", class)} aria-disabled={is_disabled} {onclick}>
                 { icon.html() }{ label }

@@ -29,13 +29,13 @@ const POINTS_MAX: usize = 1_000;
 #[derive(Clone, Default, PartialEq)]
 pub struct Hands {
     pub limits: Limits,
-    /// Whether a finger draws too. Otherwise it scrolls the page.
+    /// Whether a finger draws too. Otherwise it only carries nodes across a crack, and scrolls the page.
     pub is_armed: bool,
 }
 
-/// Returns the class of a stage on which a finger draws.
-pub fn armed_class(hands: Option<&Hands>) -> Option<&'static str> {
-    hands.is_some_and(|it| it.is_armed).then_some("is-armed")
+/// Returns the class of a stage on which a finger draws, or carries nodes.
+pub fn touch_class(hands: Option<&Hands>, board: &Board) -> Option<&'static str> {
+    if hands?.is_armed { Some("is-armed") } else { board.has_crack().then_some("is-split") }
 }
 
 /// Properties of [`Gestures`].
@@ -189,10 +189,13 @@ impl State {
     }
 
     fn begin(&self, event: &PointerEvent, at: Point) -> Option<Drag> {
-        let may_draw = event.pointer_type() != "touch" || self.props.hands.is_armed;
-        let picked = self.props.board.node_at(at);
+        let GesturesProps { lab, board, scene, hands, .. } = &self.props;
+        let picked = board.pick(scene, at);
+        let may_draw = event.pointer_type() != "touch"
+            || hands.is_armed
+            || picked.is_some() && board.has_crack();
         // In a design, dragging a part connects it to another.
-        let is_wiring = picked.is_some() && self.props.lab.designer.is_some();
+        let is_wiring = lab.designer.is_some() && board.node_at(at).is_some();
         (may_draw && !is_wiring && event.is_primary() && event.button() == 0).then(|| Drag {
             pointer: event.pointer_id(),
             picked,

@@ -7,7 +7,7 @@ mod mechanisms;
 mod panels;
 mod stage;
 
-pub use gestures::{Gestures, Hands, armed_class};
+pub use gestures::{Gestures, Hands, touch_class};
 pub use marks::MarkLayer;
 pub use panels::{panel_list as node_panels, table};
 pub use stage::{CustomStage, move_message_buttons};

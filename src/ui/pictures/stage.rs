@@ -24,15 +24,12 @@ use faultline_sim::{Input, Scene, tr};
 use crate::browser;
 use crate::link_targets::render_link_targets;
 use crate::number::decimal;
-use crate::pictures::{Gestures, Hands, armed_class};
+use crate::pictures::{Gestures, Hands, touch_class};
 use crate::state::{
     Edit, Msg, PartitionDraft, PartitionEdit, Selection, SelectionMsg, name_with_group,
     select_on_click, select_on_right_click, with_run_name,
 };
 use crate::text::DELIVERY_TIP;
-
-/// A node of this size lies beneath the links that cross it. A smaller one needs all of its area.
-const CARD_SIDE_MIN: f64 = 160.0;
 
 /// Properties of [`CustomStage`].
 #[derive(PartialEq, Properties)]
@@ -84,6 +81,7 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
         }
     });
 
+    let board = Board::of(&props.picture);
     let targets = touches
         .iter()
         .enumerate()
@@ -94,9 +92,8 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
             class={classes!(
                 "stage",
                 "parts-stage",
-                armed_class(props.hands.as_ref()),
-                is_whole.then_some("is-whole"),
-                faultline_picture::subject_of(&props.scene).map(|_| "has-drawing")
+                touch_class(props.hands.as_ref(), &board),
+                is_whole.then_some("is-whole")
             )}
             data-stage=""
             ref={props.node_ref.clone()}
@@ -122,13 +119,13 @@ pub fn CustomStage(props: &CustomStageProps) -> Html {
                 if props.groups.is_none() {
                     <>{ for props.link_buttons() }</>
                     <svg class="link-layer" aria-hidden="true">
-                        { render_link_targets(&props.picture.links, props.selection, &props.dispatch) }
+                        { render_link_targets(&props.picture, props.selection, &props.dispatch) }
                     </svg>
                     <>{ for touches.iter().filter_map(|target| props.request_marker(target)) }</>
                 }
             </div>
             if let Some(hands) = props.hands.clone() {
-                <Gestures lab={props.lab} scene={props.scene.clone()} board={Board::of(&props.picture)} {hands}
+                <Gestures lab={props.lab} scene={props.scene.clone()} {board} {hands}
                     dispatch={props.dispatch.clone()} />
             }
             </div></div>
@@ -171,7 +168,7 @@ impl CustomStageProps {
         let tabindex = (hit.is_some() && !waits).then_some("-1");
 
         let is_editing_partition = self.groups.is_some();
-        let is_card = node.is_some() && area.width().min(area.height()) >= CARD_SIDE_MIN;
+        let is_card = target.is_card();
         let picture = self.picture.clone();
         let dispatch = self.dispatch.clone();
         let onclick = Callback::from(move |event: MouseEvent| {

@@ -32,9 +32,7 @@ impl Player {
             None => PlayerContent::Lab {
                 setup: self.session(0).setup().clone(),
                 scenario: self.controller.scenario_id(),
-                runs: self.views[0].panel_data.runs.clone(),
-                offers_fault_search: self.host.is_none(),
-                has_order_search: self.session(0).run().order_search().is_some(),
+                has_left_story: self.controller.has_left_story(),
             },
         }
     }

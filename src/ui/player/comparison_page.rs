@@ -17,7 +17,7 @@ use crate::widgets::Icon;
 use super::Player;
 use super::comparison::ComparisonRoom;
 use super::dots::DotRow;
-use super::page::render_claim;
+use super::headline::render_claim;
 
 impl Player {
     pub fn comparison_page(&self, ctx: &Context<Player>) -> Html {
@@ -49,18 +49,10 @@ impl Player {
                         <div class="compare-sides" data-preparing={self.controller.is_preparing().to_string()}>
                             { for (0..count).filter(is_shown).map(|side| self.run_column(comparison_state, side)) }
                         </div>
-                        <section
-                            class="compare-dock"
-                            id="region-acts"
-                            tabindex="-1"
-                            aria-label={tr!("Actions in all runs")}
-                        >
-                            { self.render_dock() }
-                        </section>
                     </div>
                     if has_tables { { self.render_comparison_tables(comparison_state) } }
                 </main>
-                { self.render_timeline() }
+                { self.render_console() }
                 if self.panels.dialog.is_none() { { self.render_toasts() } }
                 { self.render_dialog(ctx) }
             </div>
@@ -111,6 +103,7 @@ impl Player {
         html! {
             <section class="compare-head" id="region-head" tabindex="-1" aria-label={tr!("Where the runs diverge")}>
                 { head }
+                { self.render_hint() }
                 if let Some(about) = about { <p class="compare-about">{ translate(about) }</p> }
                 if runs.alternative().is_some_and(|it| it.draw > 0) {
                     <button type="button" class="button small own-seed"

@@ -13,20 +13,10 @@ use crate::state::{Layout, Selection};
 
 use super::Player;
 
-impl Player {
-    /// Returns the size class of the dock.
-    pub fn dock_layout(&self) -> Layout {
-        let view = &self.views[self.controller.selection().selected_run];
-        match view.stage_size.0 / browser::text_scale() {
-            _ if self.controller.comparison().is_some() => {
-                self.window_state.layout.min(Layout::Medium)
-            }
-            ..600.0 => Layout::Phone,
-            ..1_130.0 => Layout::Medium,
-            _ => Layout::Wide,
-        }
-    }
+/// On a narrower stage, a row of verbs would cover the picture.
+const VERB_ROW_WIDTH_MIN: f64 = 600.0;
 
+impl Player {
     /// Returns whether the selection has verbs to show. The design editor's form already has those of a part or a call.
     fn has_verbs(&self) -> bool {
         self.controller.draft_partition().is_none()
@@ -39,7 +29,12 @@ impl Player {
 
     /// Returns whether the verbs of a selection take the place of the dock, or of the story's bar.
     pub fn has_verbs_in_dock(&self) -> bool {
-        self.dock_layout() == Layout::Phone && self.has_verbs()
+        let is_narrow = if self.controller.comparison().is_some() {
+            self.window_state.layout == Layout::Phone
+        } else {
+            self.views[0].stage_size.0 / browser::text_scale() < VERB_ROW_WIDTH_MIN
+        };
+        is_narrow && self.has_verbs()
     }
 
     pub fn verbs(&self) -> Verbs {

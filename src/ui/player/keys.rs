@@ -35,9 +35,9 @@ const COMPARISON_REGIONS: [&str; 8] = [
     "[data-side=\"1\"]",
     "[data-side=\"2\"]",
     "[data-side=\"3\"]",
-    "#region-acts",
     "#region-tables",
     "#region-transport",
+    "#region-acts",
 ];
 
 /// Selector of the elements that handle PageUp and PageDown themselves while focused.
@@ -117,6 +117,7 @@ impl Player {
             self.select_focused_part(side);
         }
 
+        let actions_before = self.controller.past_actions();
         let speed = self.controller.playback().pace.speed;
         let marker = self.controller.markers().focused;
         let selection = self.controller.selection().selection;
@@ -198,6 +199,12 @@ impl Player {
             Command::FocusMarker(by) => self.focus_marker(by),
             Command::MoveMarker(by) => self.send(side, MarkerMsg::Move(marker, by)),
             Command::DeleteMarker => self.send(side, MarkerMsg::Change(marker, ChipEdit::Delete)),
+        }
+
+        // In the picture, the arrow keys go from node to node. A speaker needs them to go on.
+        let has_acted = self.controller.past_actions() != actions_before;
+        if has_acted && remote::is_presenting() && browser::focus_is_in(".stage") {
+            self.pending_focus = Some("#region-stage".into());
         }
     }
 

@@ -12,6 +12,7 @@
 //! | `notifier.rs` | errors in forms, and the clipboard |
 //! | `comparison.rs`, `hosting.rs`, `open.rs` | the comparison chunk; lessons and embedding pages; the URL's request |
 //! | `view.rs`, `panel_data.rs`, `render.rs` | derive the view data from a session, and decide when |
+//! | `room.rs` | shares the window's height between the picture and the lanes |
 //! | `url_sync.rs`, `saved_runs.rs`, `own_text.rs` | update the URL; keep the other runs; keep the learner's program or design |
 //!
 //! The other files render: `page.rs` a lab, `comparison_page.rs` a comparison, `print.rs` the print layout, and the
@@ -23,9 +24,11 @@ mod comparison;
 mod comparison_page;
 mod design;
 mod dialogs;
+mod dock;
 mod dots;
 mod effects;
 mod hands;
+pub mod headline;
 mod hosting;
 mod keys;
 mod lazy;
@@ -38,6 +41,7 @@ mod panel_data;
 mod panels;
 mod print;
 mod render;
+mod room;
 mod saved_runs;
 mod screen;
 mod selection;
@@ -69,7 +73,6 @@ use super::{browser, crash_report, focus, keyboard_nav};
 use panels::Panels;
 use render::{Redraw, RenderThrottle};
 use screen::WindowState;
-pub use story::render_opening;
 use url_sync::UrlState;
 pub use view::{RunView, ViewOptions};
 

@@ -1,65 +1,23 @@
 //! The lab page: lays out the views and builds their properties.
 
-use faultline_controller::{SOLVED_HEADLINE, Shared};
-use faultline_sim::language::markup::AuthorText;
+use faultline_controller::Shared;
 use yew::prelude::{Context, Html, MouseEvent, NodeRef, Properties, classes, component, html};
 
-use faultline_course::lesson::Button;
-use faultline_kit::{Lab, Param};
-use faultline_picture::text_metrics;
+use faultline_kit::Lab;
 use faultline_play::explain::announce::Level;
-use faultline_play::explain::headline::{CheckedHeadline, leader};
+use faultline_play::explain::headline::leader;
 use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::translate;
-use faultline_sim::stage::SuggestedAction;
-use faultline_sim::{Input, Scene, tr};
+use faultline_sim::{Scene, tr};
 
 use crate::diagram::DiagramView;
-use crate::dock::{Dock, DockSettings, WhatIf, invitation};
-use crate::fault_search::render_finding;
 use crate::pictures::CustomStage;
-use crate::route::is_framed;
 use crate::stage::RingStage;
 use crate::state::{Layout, Msg, PanelMsg};
-use crate::widgets::{Toasts, emphasis_class, render_count, render_prose};
-use crate::{browser, highlight, program};
+use crate::widgets::{Toasts, render_prose};
+use crate::{highlight, program};
 
-use super::story::longest_caption;
-use super::{Player, render_opening};
-
-/// The headline's font size, and its share of the stage's width. A headline that does not fit gets two smaller lines.
-const HEADLINE_SIZE: f64 = 28.0;
-const HEADLINE_SHARE: f64 = 0.78;
-
-/// The least width of the stage at which the story's bar has one row.
-const STORY_ROW_WIDTH_MIN: f64 = 900.0;
-
-/// Renders a text so that no line ends inside "88 %" or "service A".
-fn render_unbroken(text: &str) -> Html {
-    let mut parts = Vec::new();
-    let mut rest = text;
-    for word in text_metrics::unbreakable_words(text).filter(|word| word.contains(' ')) {
-        let (before, after) = rest.split_once(word).unwrap_or_default();
-        parts.push(html! { <>{ before }<span class="unbroken">{ word }</span></> });
-        rest = after;
-    }
-    html! { <><>{ for parts }</>{ rest }</> }
-}
-
-/// Renders a headline's sentence with its emphasis.
-pub(super) fn render_claim(headline: &CheckedHeadline) -> Html {
-    let text = headline.claim();
-    let mut phrase = headline.sentence.emphasis.clone();
-    let mark = text[phrase.end..].chars().next().filter(|it| ".,:。，：".contains(*it));
-    phrase.end += mark.map_or(0, char::len_utf8);
-
-    let tone = if headline.id == SOLVED_HEADLINE { "is-good" } else { emphasis_class(headline) };
-    html! { <>
-        { render_unbroken(&text[..phrase.start]) }
-        <span class={tone}>{ render_unbroken(&text[phrase.clone()]) }</span>
-        { render_unbroken(&text[phrase.end..]) }
-    </> }
-}
+use super::Player;
 
 impl Player {
     pub fn lab_page(&self, ctx: &Context<Player>) -> Html {
@@ -98,11 +56,11 @@ impl Player {
                         { panel }
                     }
                     { self.print_footer() }
-                    if self.panels.dialog.is_none() && !self.has_toasts_in_stage() {
+                    if self.panels.dialog.is_none() {
                         { self.render_toasts() }
                     }
                 </main>
-                { self.render_timeline() }
+                { self.render_console() }
                 { self.render_dialog(ctx) }
             </div>
         }
@@ -121,11 +79,6 @@ impl Player {
     /// Renders the toast area, either on the page or inside the open dialog.
     pub fn render_toasts(&self) -> Html {
         html! { <Toasts toast={self.controller.toast().cloned()} dispatch={self.dispatch(0)} /> }
-    }
-
-    /// Returns whether a toast takes room of its own below the picture. A frame has none to spare.
-    fn has_toasts_in_stage(&self) -> bool {
-        self.window_state.layout != Layout::Phone && !is_framed()
     }
 
     fn stage_region(&self) -> Html {
@@ -158,10 +111,6 @@ impl Player {
                 { self.render_subtitle() }
                 { self.render_stage(0) }
                 <>{ for self.design_findings() }</>
-                if self.panels.dialog.is_none() && self.has_toasts_in_stage() {
-                    { self.render_toasts() }
-                }
-                { self.render_dock() }
             </section>
         }
     }
@@ -186,88 +135,6 @@ impl Player {
                 <button type="button" class="button small quiet" {onclick} aria-pressed={nodes.to_string()}
                     title={tr!("Show each node, link and message")}>{ tr!("Nodes") }</button>
             }
-        }
-    }
-
-    fn render_headline(&self) -> Html {
-        let story = self.controller.followed_story();
-        let opening =
-            story.filter(|it| it.position() == 0).and_then(|it| render_opening(it.story()));
-        if let Some(opening) = opening {
-            return opening;
-        }
-
-        let view = &self.views[0];
-        let headline = self.controller.display(0).headline.get();
-        let text = headline.claim();
-        let is_long = text_metrics::width(text, HEADLINE_SIZE * browser::drawing_scale(), true)
-            > view.stage_size.0 * HEADLINE_SHARE;
-        let longest = story.and_then(|it| longest_caption(it.story()));
-        html! {
-            <div class="headline" data-longest={longest.map(String::from)}>
-                <p
-                    class={classes!(
-                        "say",
-                        is_long.then_some("long"),
-                        self.controller.playback().is_between_moments().then_some("passing")
-                    )}
-                    title={text.to_string()}
-                >
-                    { render_claim(headline) }
-                    if let Some(share) = self.controller.arrival_progress() {
-                        { " " }<progress value={crate::number::decimal(share, 2)} aria-label={text.to_string()} />
-                    }
-                </p>
-                if self.controller.story_caption().is_none() {
-                    { render_count(&view.count, &view.scene.service) }
-                }
-            </div>
-        }
-    }
-
-    /// Renders the line below the headline: the steps that a search has found, or the scenario's caption.
-    fn render_subtitle(&self) -> Html {
-        if let Some(finding) = self.controller.shown_finding() {
-            return html! {
-                <div class="subtitle told">
-                    { render_finding(finding, Some(self.controller.runs().clock())) }
-                    <div class="unseen">{ self.render_live_region() }</div>
-                </div>
-            };
-        }
-
-        let host_shows_captions = self.controller.options().shows_captions;
-        let session = self.session(0);
-        let scenario = self.controller.scenario_id().and_then(|id| session.lab().scenario(id));
-        let caption = if !host_shows_captions {
-            self.controller.caption().or(scenario.map(|it| translate(it.shows)))
-        } else {
-            None
-        };
-
-        let network = self.manual_view(|views| views.network_line);
-        let plain = AuthorText::new(caption.unwrap_or_default()).to_plain();
-        let has_hint = self.controller.explores_with_hint() && browser::has_mouse();
-        let detour = self.controller.detour_in_talk().map(|is_told| {
-            if is_told {
-                tr!("The next press returns to the story.")
-            } else {
-                tr!("The next presses show what follows, and then return to the story.")
-            }
-        });
-        let is_told = caption.is_some() || network.is_some() || has_hint || detour.is_some();
-        html! {
-            <div class={classes!("subtitle", is_told.then_some("told"))}>
-                if let Some(text) = caption.filter(
-                    |_| !self.controller.display(0).headline.get().claim().ends_with(&plain)
-                ) {
-                    <p role="status" title={plain}>{ render_prose(text) }</p>
-                }
-                if has_hint { <p class="invitation">{ invitation() }</p> }
-                if let Some(detour) = detour { <p class="detour">{ detour }</p> }
-                { network }
-                <div class="unseen">{ self.render_live_region() }</div>
-            </div>
         }
     }
 
@@ -341,115 +208,6 @@ impl Player {
                 node_ref={view.node_refs.0.clone()}
                 dispatch={self.dispatch(side)}
             />
-        }
-    }
-
-    /// Renders the dock. In a comparison, the dock acts on the run in which something was last selected.
-    pub fn render_dock(&self) -> Html {
-        let side = self.controller.selection().selected_run;
-        let view = &self.views[side];
-        let session = self.session(side);
-        let layout = self.dock_layout();
-
-        if let Some(bar) = self.story_bar() {
-            let is_narrow = view.stage_size.0 / browser::drawing_scale() < STORY_ROW_WIDTH_MIN;
-            return bar.render(
-                if is_narrow { Layout::Phone } else { layout },
-                self.window_state.layout != Layout::Phone,
-            );
-        }
-
-        let (mut actions, is_story) = self.controller.offered_actions(side);
-        if let Some(node) = view.scene.nodes.first()
-            && actions.is_empty()
-            && self.controller.are_all_nodes_down()
-        {
-            let label = tr!("Restart {name}", name = session.lab().node_in_sentence(node.id));
-            actions.push(SuggestedAction::new(label, vec![Input::Restart(node.id)]).into());
-        }
-
-        let moves = self.manual_view(|views| views.move_controls);
-        // In a lesson, replace the lab's suggestions, which could mislead or give away the solution.
-        let guidance = self.controller.guidance();
-        if let Some(guidance) = &guidance {
-            let offered = |button: &Button| {
-                let input = session.input_of(&button.action).ok()?;
-                Some(SuggestedAction::new(translate(&button.label), vec![input]).into())
-            };
-            // The manual network has its own button for this action.
-            let is_needed = |it: &&Button| moves.is_none() || it.action != "deliver oldest";
-            actions = guidance.buttons.iter().filter(is_needed).filter_map(offered).collect();
-        }
-
-        actions.retain(|it| it.action.inputs.iter().all(|input| session.permits(input)));
-
-        let may_ask = self.controller.options().offers_setup && guidance.is_none();
-        let what_if = self.controller.own_session().filter(|_| may_ask);
-        let what_if = what_if.map(|it| WhatIf::new(it, self.controller.runs().question()));
-        let leaves_comparison = self.controller.has_suspended_lab()
-            || self.controller.comparison().is_some() && self.host.is_none();
-        html! {
-            <Dock
-                scene={view.scene.clone()}
-                verbs={self.has_verbs_in_dock().then(|| self.verbs())}
-                groups={self.controller.draft_partition().cloned()}
-                tools={self.design_tools()}
-                buttons={actions}
-                {what_if}
-                {leaves_comparison}
-                {is_story}
-                has_story_bar={self.controller.story_with_bar().is_some()}
-                has_left_story={self.controller.has_left_story()}
-                past_actions={self.controller.past_actions()}
-                is_task={guidance.is_some()}
-                allowed={self.allowed_actions()}
-                is_playing={self.controller.playback().is_playing()}
-                {moves}
-                settings={self.dock_settings(side)}
-                {layout}
-                dispatch={self.dispatch(side)}
-            />
-        }
-    }
-
-    fn dock_settings(&self, side: usize) -> DockSettings {
-        let session = self.session(side);
-        let is_compared = self.controller.comparison().is_some();
-
-        // A lesson shows the permitted settings on its card instead.
-        let is_lesson = self.controller.options().is_exercise;
-        let offers_setup = !is_compared && self.controller.options().offers_setup;
-        let live = session
-            .lab()
-            .tunable_params()
-            .filter(|param| {
-                let set = Input::Set(param.name.into(), 0);
-                let is_shared = !self.controller.runs().would_erase_difference(&set);
-                !is_lesson
-                    && is_shared
-                    && !param.is_network_switch()
-                    && (param.live || offers_setup)
-            })
-            .map(|param| (param, session.param(param.name)));
-
-        let has_switch =
-            !is_lesson && !is_compared && session.lab().params.iter().any(Param::is_network_switch);
-        DockSettings {
-            lab: session.lab(),
-            live_params: live.collect(),
-            replayable: match session
-                .inputs()
-                .skip(1)
-                .last()
-                .filter(|it| offers_setup && !it.joined && !it.is_scripted())
-                .map(|it| &it.input)
-            {
-                Some(Input::Set(name, _)) => Some(name.clone()),
-                _ => None,
-            },
-            is_network_manual: has_switch.then(|| session.is_network_manual()),
-            setup: offers_setup.then(|| session.setup_now()),
-            dispatch: self.dispatch(side),
         }
     }
 

@@ -242,7 +242,7 @@ impl Player {
                 let text = tr!(
                     "Without a further action, line {line} does not fire between {now} and {until}."
                 );
-                self.send(side, NoticeMsg::Confirm(text));
+                self.send(side, NoticeMsg::Inform(text));
             }
         }
     }

@@ -12,6 +12,7 @@ use crate::chunk::{AUTOFOCUS_SELECTOR, AnyChunk};
 use crate::settings::Settings;
 use crate::share::SHARE;
 use crate::state::{BrowserEvent, Layout, Msg, NotifyMsg, PlaybackMsg, Tab};
+use crate::timeline::LaneRoom;
 use crate::{browser, import};
 
 use super::comparison::ComparisonRoom;
@@ -25,7 +26,11 @@ const PREFETCH_DELAY_MS: u32 = if cfg!(feature = "split") { 3_000 } else { 0 };
 /// The player's window state and event listeners.
 pub struct WindowState {
     pub layout: Layout,
+    /// The window's height in `rem`.
+    pub height: f64,
     pub comparison_room: ComparisonRoom,
+    /// The highest lanes that leave the picture its room.
+    pub fitting_lanes: LaneRoom,
     /// Whether single-character shortcuts are enabled.
     character_keys_enabled: Rc<Cell<bool>>,
     /// Timer for work deferred until after the next render.
@@ -39,8 +44,12 @@ impl WindowState {
     pub fn new(settings: &Settings, dispatch: &Callback<Msg>) -> WindowState {
         let character_keys = Rc::new(Cell::new(settings.character_keys_enabled));
         prefetch_chunks();
+        let (width, height) = browser::viewport_rem();
+        let layout = Layout::for_width(width);
         WindowState {
-            layout: Layout::for_width(browser::viewport_rem().0),
+            layout,
+            height,
+            fitting_lanes: if layout == Layout::Phone { LaneRoom::Short } else { LaneRoom::Full },
             comparison_room: ComparisonRoom::of_window(),
             _listeners: create_listeners(dispatch, &character_keys),
             character_keys_enabled: character_keys,
@@ -85,13 +94,19 @@ impl Player {
 
         let changed = match msg {
             BrowserEvent::StageResized(width, height) => {
-                self.views[side].resize_stage((width, height))
+                let has_changed = self.views[side].resize_stage((width, height));
+                if has_changed && self.saved_screen_layout.is_none() {
+                    self.fit_lanes(side);
+                }
+                has_changed
             }
             BrowserEvent::DiagramResized(width, height) => {
                 self.views[side].resize_diagram((width, height))
             }
             BrowserEvent::Resized => {
-                self.window_state.layout = Layout::for_width(browser::viewport_rem().0);
+                let (width, height) = browser::viewport_rem();
+                self.window_state.layout = Layout::for_width(width);
+                self.window_state.height = height;
                 self.window_state.comparison_room = ComparisonRoom::of_window();
                 true
             }

@@ -1,4 +1,4 @@
-//! Builds the properties of the timeline.
+//! Builds the console: one row of controls or the story's bar, and the lanes.
 
 use yew::prelude::{Html, classes, html};
 
@@ -8,19 +8,15 @@ use faultline_play::Rhythm;
 use faultline_play::explain::faults::lanes::Lane;
 use faultline_sim::{Time, tr};
 
-use crate::state::Layout;
-use crate::timeline::{Markers, RunLanes, SpeedMenu, Track, Transport, render_lamps, undo_button};
+use crate::timeline::{
+    LaneRoom, Markers, RunLanes, SpeedMenu, Track, Transport, Undo, render_clock, render_lamps,
+};
 
 use super::Player;
-use super::comparison::ComparisonRoom;
 
 impl Player {
-    pub fn render_timeline(&self) -> Html {
-        let is_phone = self.window_state.layout == Layout::Phone;
-        let is_compact =
-            self.views.len() > 1 && self.window_state.comparison_room != ComparisonRoom::Full;
-        let has_own_faults =
-            self.controller.comparison().is_some_and(|it| it.have_different_faults);
+    pub fn render_console(&self) -> Html {
+        let heights = self.lane_heights(self.lane_room());
         let sides = self.controller.runs().sides().iter().zip(&self.views).enumerate();
         let runs: Vec<_> = sides
             .map(|(side, (run, view))| RunLanes {
@@ -29,15 +25,10 @@ impl Player {
                 scene: view.scene.clone(),
                 faults: view.panel_data.faults.clone(),
                 count: view.count,
-                is_compact,
-                has_own_faults,
+                heights,
                 dispatch: self.dispatch(side),
             })
             .collect();
-
-        // A phone has room for Undo only while there is something to undo.
-        let has_undo = self.story_bar().is_none() && (self.clock.can_undo || !is_phone);
-        let undo = has_undo.then(|| undo_button(self.clock.can_undo, &self.dispatch(0)));
 
         let ids = |lanes: &[Lane]| lanes.iter().map(|it| it.id()).collect::<Vec<_>>().join(" ");
         let hidden = self.controller.followed_story().map(|it| ids(&it.hidden_lanes()));
@@ -45,21 +36,20 @@ impl Player {
             self.controller.story_caption().filter(|_| !self.controller.playback().is_moving());
         let is_solved = self.views.len() == 1
             && self.controller.display(0).headline.get().id == SOLVED_HEADLINE;
+        let class = classes!(
+            "timeline",
+            is_solved.then_some("solved"),
+            heights.is_compact.then_some("compact")
+        );
         html! {
-            <footer class={classes!("timeline", is_solved.then_some("solved"), is_compact.then_some("compact"))}
-                data-hidden={hidden} data-spotlight={stop.map(|it| ids(&it.lanes))}>
+            <footer {class} data-lanes={heights.room.id()} data-hidden={hidden}
+                data-spotlight={stop.map(|it| ids(&it.lanes))}>
                 <section class="playback" id="region-transport" tabindex="-1" aria-label={tr!("Timeline")}>
-                    <Transport
-                        is_playing={self.controller.playback().offers_pause()}
-                        is_over={
-                            self.controller.options()
-                                .excerpt.is_some_and(|[.., end]| self.controller.runs().clock() >= end)
-                        }
-                        is_preparing={self.controller.is_preparing()}
-                        is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
-                        dispatch={self.dispatch(0)}
-                    />
-                    { undo }
+                    if let Some(bar) = self.story_bar() {
+                        { bar.render() }
+                    } else {
+                        { self.render_controls(heights.room) }
+                    }
                     <div class="band">
                         { render_lamps(&runs) }
                         if self.controller.plays_by_move() {
@@ -75,22 +65,42 @@ impl Player {
                             />
                         }
                     </div>
-                    if self.controller.plays_by_move() {
-                        <p class="pace move-pace">{ tr!("One move per step") }</p>
-                    } else if let Some(button) = self.render_story_button() {
-                        { button }
-                    } else {
-                        <SpeedMenu
-                            speed={self.controller.playback().pace.speed}
-                            pace={self.controller.pace()}
-                            is_automatic={self.controller.has_automatic_speed()}
-                            zooms_to_playhead={self.controller.playback().zooms_to_playhead}
-                            dispatch={self.dispatch(0)}
-                        />
-                    }
                 </section>
             </footer>
         }
+    }
+
+    /// Renders the row of controls. Lanes without an axis have their clock here.
+    fn render_controls(&self, room: LaneRoom) -> Html {
+        let playback = self.controller.playback();
+        let excerpt = self.controller.options().excerpt;
+        let is_lesson = self.host.as_ref().is_some_and(|host| host.0.lesson().is_some());
+        let runs =
+            (self.has_lab_page() && !is_lesson).then(|| self.views[0].panel_data.runs.clone());
+
+        html! { <>
+            { self.render_dock() }
+            <Transport
+                is_playing={playback.offers_pause()}
+                is_over={excerpt.is_some_and(|[.., end]| self.controller.runs().clock() >= end)}
+                is_preparing={self.controller.is_preparing()}
+                is_at_start={self.clock.position_and_step_count.is_some_and(|(position, _)| position == 0)}
+                dispatch={self.dispatch(0)}
+            />
+            <Undo can_undo={self.clock.can_undo} {runs} dispatch={self.dispatch(0)} />
+            if self.controller.plays_by_move() {
+                <p class="pace move-pace">{ tr!("One move per step") }</p>
+            } else {
+                if room < LaneRoom::Full { { render_clock(&self.clock, &self.dispatch(0)) } }
+                <SpeedMenu
+                    speed={playback.pace.speed}
+                    pace={self.controller.pace()}
+                    is_automatic={self.controller.has_automatic_speed()}
+                    zooms_to_playhead={playback.zooms_to_playhead}
+                    dispatch={self.dispatch(0)}
+                />
+            }
+        </> }
     }
 
     /// Returns the time range that the timeline shows.
@@ -149,6 +159,7 @@ impl Player {
             focused_index: self.controller.markers().focused,
             is_focus_chosen: self.controller.markers().is_focus_chosen,
             drag: self.controller.markers().drag,
+            has_one_row: self.lane_heights(self.lane_room()).has_one_fault_row(),
             can_drag: self.controller.can_edit_past(),
             dispatch: self.dispatch(0),
         }

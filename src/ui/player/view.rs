@@ -182,6 +182,12 @@ impl RunView {
         }
     }
 
+    /// Returns the least height at which a picture as wide as the stage needs no zoom.
+    pub fn needed_height(&self) -> f64 {
+        let unit = self.picture_unit();
+        (faultline_picture::Layout::least_height(self.stage_size.0 / unit) * unit).floor()
+    }
+
     fn update_picture(&mut self, lab: &Lab, playing: bool, permits: &dyn Fn(&Input) -> bool) {
         if !self.scene.has_picture() {
             self.picture = None;

@@ -23,6 +23,7 @@ use crate::state::{
     select_on_click, select_on_right_click,
 };
 use crate::text::DELIVERY_TIP;
+use crate::widgets::apply_on_click;
 
 use super::with_run_name;
 
@@ -176,9 +177,7 @@ fn kill_or_restart_button(
         }
     };
 
-    let onclick = context
-        .dispatch
-        .reform(move |_: MouseEvent| Msg::from(Edit::ApplyInputs(vec![input.clone()])));
+    let onclick = apply_on_click(&context.dispatch, vec![input], Edit::ApplyInputs);
     let style = format!(
         "{};--size:{}px",
         position_style(ring.at(node.id)),

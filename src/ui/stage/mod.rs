@@ -27,7 +27,7 @@ use faultline_sim::{Condition, NodeId, Scene, Step, tr};
 use crate::browser;
 use crate::link_targets::render_link_targets;
 use crate::number::px;
-use crate::pictures::{Gestures, Hands, armed_class};
+use crate::pictures::{Gestures, Hands, touch_class};
 use crate::state::{Msg, PartitionDraft, Selection, SelectionMsg, with_run_name};
 
 use controls::{ButtonContext, LinkButtons, MessageButtons, NodeButtons, crack_button};
@@ -83,7 +83,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
     }
 
     let drawn = draw(props);
-    let link_targets = render_link_targets(&drawn.picture.links, *selection, dispatch);
+    let link_targets = render_link_targets(&drawn.picture, *selection, dispatch);
     let controls = render_controls(props, &drawn);
     let board = Board::of(&drawn.picture);
     let marks = props.painter.show_ring(drawn);
@@ -98,7 +98,7 @@ pub fn RingStage(props: &RingStageProps) -> Html {
 
     let (width, height) = (px(ring.width), px(ring.height));
     html! {
-        <div class={classes!("stage", armed_class(props.hands.as_ref()))} data-stage="" ref={props.node_ref.clone()}
+        <div class={classes!("stage", touch_class(props.hands.as_ref(), &board))} data-stage="" ref={props.node_ref.clone()}
             role="group" aria-label={with_run_name(&props.run_name, tr!("Stage"))} {onclick}>
             <svg class="stage-picture" {width} {height} viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
                 { Html::VRef(marks.into()) }

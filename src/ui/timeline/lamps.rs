@@ -18,18 +18,19 @@ const LISTED_MAX: usize = 6;
 /// Renders the lamps of all runs. Runs with the same faults share the first lamp.
 pub fn render_lamps(runs: &[RunLanes]) -> Html {
     html! {
-        <div class="lamps" id="region-strip" tabindex="-1" role="group" aria-label={tr!("From fault to recovery")}>
-            if !runs[0].has_own_faults { { render_lamp(&runs[0], Lane::Fault) } }
+        <div class="lamps" id="region-strip" tabindex="-1" ~style={runs[0].heights.style()}
+            role="group" aria-label={tr!("From fault to recovery")}>
+            if !runs[0].heights.has_own_faults { { render_lamp(&runs[0], Lane::Fault) } }
             for run in runs {
                 if run.name.is_empty() {
                     { render_lamp(run, Lane::Error) }{ render_lamp(run, Lane::Failure) }
                 } else {
-                    <div class={classes!("run-lamps", run.has_own_faults.then_some("own-faults"))}>
+                    <div class={classes!("run-lamps", run.heights.has_own_faults.then_some("own-faults"))}>
                         <div class="who">
                             <b title={run.name.clone()}>{ run.name.clone() }</b>
                             { render_count(&run.count, &run.scene.service) }
                         </div>
-                        if run.has_own_faults { { render_lamp(run, Lane::Fault) } }
+                        if run.heights.has_own_faults { { render_lamp(run, Lane::Fault) } }
                         { render_lamp(run, Lane::Error) }{ render_lamp(run, Lane::Failure) }
                     </div>
                 }

@@ -13,21 +13,11 @@ use faultline_play::explain::names::words::format_clock;
 use faultline_sim::language::join_sentences;
 use faultline_sim::{Scene, UserCount, tr};
 
-use crate::number::decimal;
 use crate::state::{Dialog, Msg, PanelMsg, PlaybackMsg, with_run_name};
 use crate::widgets::menu::MenuItem;
 use crate::widgets::{Icon, Menu, render_fault_number};
 
-/// The heights of the lanes, in pixels at the default text size. `lanes.css` gives the lamps the same heights.
-pub const FAULT_HEIGHT: f64 = 50.0;
-const ERROR_HEIGHT: f64 = 24.0;
-/// The same two, where compared runs have little room.
-const COMPACT_HEIGHTS: (f64, f64) = (36.0, 10.0);
-/// The single row of faults that each run has, if their faults differ.
-const OWN_FAULTS_HEIGHT: f64 = 20.0;
-pub const FAILURE_HEIGHT: f64 = 28.0;
-/// The lower part of the lane of failures, which has the requests.
-pub const REQUESTS_HEIGHT: f64 = 9.0;
+use super::heights::{LaneHeights, rem};
 
 /// The data for one run's lanes and lamps.
 #[derive(Clone, PartialEq)]
@@ -38,16 +28,8 @@ pub struct RunLanes {
     pub scene: Shared<Scene>,
     pub faults: Shared<Vec<Fault>>,
     pub count: UserCount,
-    /// Whether errors are only a strip, and the actions have no markers.
-    pub is_compact: bool,
-    /// Whether each run has a lane of faults, and not only the first.
-    pub has_own_faults: bool,
+    pub heights: LaneHeights,
     pub dispatch: Callback<Msg>,
-}
-
-/// Converts pixels at the default text size to a CSS length.
-pub fn rem(pixels: f64) -> String {
-    format!("{}rem", decimal(pixels / 16.0, 3))
 }
 
 impl RunLanes {
@@ -55,49 +37,30 @@ impl RunLanes {
         Lanes { lab: self.lab, scene: &self.scene, faults: &self.faults }
     }
 
-    fn fault_and_error_heights(&self) -> (f64, f64) {
-        let (fault, error) =
-            if self.is_compact { COMPACT_HEIGHTS } else { (FAULT_HEIGHT, ERROR_HEIGHT) };
-        (if self.has_own_faults { OWN_FAULTS_HEIGHT } else { fault }, error)
-    }
-
     /// Places the bars on a scale that is `width` wide.
     pub fn bars(&self, scale: TimeScale, width: f64) -> Vec<Bar<'_>> {
         let lanes = self.lanes();
-        if self.has_own_faults {
+        if self.heights.has_one_fault_row() {
             place_in_rows(&lanes, scale, width, 1)
         } else {
             place(&lanes, scale, width)
         }
     }
 
-    /// Returns the top of a lane of the run with this index. Runs with the same faults share that lane.
-    pub fn lane_top(&self, lane: Lane, run: usize) -> f64 {
-        let (fault, error) = self.fault_and_error_heights();
-        let own = if self.has_own_faults { fault } else { 0.0 };
-        let first = fault + (own + error + FAILURE_HEIGHT) * run as f64;
-        match lane {
-            Lane::Fault if self.has_own_faults => first - fault,
-            Lane::Fault => 0.0,
-            Lane::Error => first,
-            Lane::Failure => first + error,
-        }
-    }
-
     /// Renders the bars of the run with this index, as a list in the order of time.
     pub fn render_bars(&self, bars: &[Bar<'_>], run: usize) -> Html {
-        let (fault_height, error_height) = self.fault_and_error_heights();
-        let rows = if self.has_own_faults { 1 } else { fault_rows(bars) };
-        let row_height = fault_height / rows as f64;
+        let heights = self.heights;
+        let rows = if heights.has_one_fault_row() { 1 } else { fault_rows(bars) };
+        let row_height = heights.of(Lane::Fault) / rows as f64;
         let item = |bar: &Bar<'_>| {
             let entry = bar.summary();
             let lane = entry.subject.lane();
             let height = match lane {
                 Lane::Fault => row_height,
-                Lane::Error => error_height,
-                Lane::Failure => FAILURE_HEIGHT - REQUESTS_HEIGHT,
+                Lane::Error => heights.of(lane),
+                Lane::Failure => heights.of(lane) - heights.requests(),
             };
-            let top = self.lane_top(lane, run) + row_height * bar.row as f64;
+            let top = heights.top(lane, run) + row_height * bar.row as f64;
             let style = format!(
                 "left:{};top:{};width:{};height:{}",
                 rem(bar.left),
@@ -125,8 +88,9 @@ impl RunLanes {
             }
         };
 
-        let is_drawn =
-            |it: &&Bar<'_>| run == 0 || self.has_own_faults || it.subject().lane() != Lane::Fault;
+        let is_drawn = |it: &&Bar<'_>| {
+            run == 0 || heights.has_own_faults || it.subject().lane() != Lane::Fault
+        };
         html! {
             <ol class="bars" aria-label={with_run_name(&self.name, tr!("From fault to recovery"))}>
                 { for bars.iter().filter(is_drawn).map(item) }

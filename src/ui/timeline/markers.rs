@@ -22,7 +22,7 @@ use crate::number::px;
 use crate::state::{MarkerMsg, Msg};
 use crate::widgets::{Icon, filter_map_callback, render_fault_number};
 
-use super::lanes::{FAULT_HEIGHT, rem};
+use super::heights::{ROW_HEIGHT, rem};
 
 /// Width of an icon-only marker, in pixels at the default text size. `LABEL_PADDING` is the width that a labelled
 /// marker needs in addition to its text.
@@ -45,6 +45,8 @@ pub struct Markers {
     /// Index and current time of the marker being dragged.
     pub drag: Option<(usize, Time)>,
     pub can_drag: bool,
+    /// Whether the lane of faults has a single row.
+    pub has_one_row: bool,
     pub dispatch: Callback<Msg>,
 }
 
@@ -116,8 +118,8 @@ impl Markers {
         let left = |it: &TrackAction<'_>| {
             (place(it.time, it.text).0 * width).min(width - ICON_MARKER_WIDTH * unit).max(0.0)
         };
-        let rows = bars.map_or(1, fault_rows);
-        let row_height = FAULT_HEIGHT / rows.max(2) as f64;
+        let rows = bars.filter(|_| !self.has_one_row).map_or(1, fault_rows);
+        let row_height = 2.0 * ROW_HEIGHT / rows.max(2) as f64;
         let bars: Vec<&Bar<'_>> =
             bars.into_iter().flatten().filter(|it| it.subject().lane() == Lane::Fault).collect();
 
@@ -186,7 +188,13 @@ impl Markers {
                 rem(row_height * row as f64),
                 rem(row_height)
             );
-            let class = classes!(has_bar.then_some("handle"), is_outside.then_some("outside"));
+            // In a single row, a marker may lie on the words of a bar.
+            let is_covering = self.has_one_row && !has_bar && room < 0.0;
+            let class = classes!(
+                has_bar.then_some("handle"),
+                is_outside.then_some("outside"),
+                is_covering.then_some("covering")
+            );
             html! {
                 <li {key} {class} data-actions={done.join("\n")} ~style={style}>
                     { self.render_marker(shown, text, is_tab_stop, scale, width) }

@@ -1,5 +1,6 @@
 //! The timeline at the bottom of the page: the playback controls, the lamps, and the track with its three lanes.
 
+mod heights;
 mod lamps;
 mod lanes;
 mod markers;
@@ -7,20 +8,24 @@ mod moves;
 mod playhead;
 mod speed;
 mod track;
+mod undo;
 
 use yew::prelude::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
 use faultline_sim::{StepIndex, Time, tr};
 
-use crate::state::{Direction, Edit, Msg, PlaybackMsg};
+use crate::state::{Direction, Msg, PlaybackMsg};
 use crate::widgets::Icon;
 
+pub use heights::{LaneHeights, LaneRoom};
 pub use lamps::{lamp_state, render_lamps, render_still_lamps};
 pub use lanes::RunLanes;
 pub use markers::Markers;
 pub use moves::MoveTrack;
+pub use playhead::render_clock;
 pub use speed::SpeedMenu;
 pub use track::{Track, render_requests};
+pub use undo::Undo;
 
 /// The runs' current time and position, and which edits are available.
 #[derive(Clone, Default, PartialEq)]
@@ -85,15 +90,5 @@ pub fn Transport(props: &TransportProps) -> Html {
                 { Icon::Step.html() }{ tr!("playback button" => "Step") }
             </button>
         </div>
-    }
-}
-
-/// Returns the Undo button.
-pub fn undo_button(can_undo: bool, dispatch: &Callback<Msg>) -> Html {
-    let onclick = dispatch.reform(|_: MouseEvent| Msg::from(Edit::Undo));
-    html! {
-        <button type="button" class="button quiet small undo" disabled={!can_undo} {onclick}>
-            { Icon::Undo.html() }{ tr!("Undo") }
-        </button>
     }
 }

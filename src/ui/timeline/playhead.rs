@@ -14,6 +14,16 @@ use crate::widgets::{Icon, Menu};
 
 use super::TimelineState;
 
+/// Renders the playhead's button with the time, which the painter writes.
+pub fn render_clock(clock: &TimelineState, dispatch: &Callback<Msg>) -> Html {
+    let is_hidden = clock.playing_since.map(|_| "true");
+    render_playhead(
+        clock,
+        html! { <span class="clock" data-clock="" aria-hidden={is_hidden} /> },
+        dispatch,
+    )
+}
+
 pub fn render_playhead(clock: &TimelineState, label: Html, dispatch: &Callback<Msg>) -> Html {
     let on = |is_possible: bool, msg: fn() -> Msg| {
         is_possible.then(|| dispatch.reform(move |_: MouseEvent| msg()))

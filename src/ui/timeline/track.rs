@@ -16,12 +16,8 @@ use crate::number::px;
 use crate::state::{Msg, PlaybackMsg};
 use crate::widgets::filter_map_callback;
 
-use super::lanes::{FAILURE_HEIGHT, REQUESTS_HEIGHT};
-use super::playhead::render_playhead;
-use super::{Markers, RunLanes, TimelineState};
-
-/// The height of the axis, in pixels at the default text size.
-const AXIS_HEIGHT: f64 = 22.0;
+use super::playhead::render_clock;
+use super::{LaneRoom, Markers, RunLanes, TimelineState};
 
 /// Minimum pointer movement on the playhead, in pixels, that counts as a drag rather than a click.
 const DRAG_THRESHOLD_PX: i32 = 4;
@@ -90,8 +86,8 @@ pub fn Track(props: &TrackProps) -> Html {
     let onpointerup = move |_: PointerEvent| *held.borrow_mut() = None;
     let unit = browser::text_scale();
     let scale = props.scale;
-    let height =
-        props.runs[0].lane_top(Lane::Failure, props.runs.len() - 1) + FAILURE_HEIGHT + AXIS_HEIGHT;
+    let heights = props.runs[0].heights;
+    let height = heights.bottom(props.runs.len() - 1) + heights.axis();
     let bars: Vec<_> = props.runs.iter().map(|it| it.bars(scale, width / unit)).collect();
     html! {
         <div
@@ -105,7 +101,7 @@ pub fn Track(props: &TrackProps) -> Html {
             { render_track_svg(props, width / unit, height) }
             { render_scrubber(props) }
             <>{ for props.runs.iter().enumerate().map(|(index, run)| run.render_bars(&bars[index], index)) }</>
-            if !props.runs[0].is_compact && !props.runs[0].has_own_faults {
+            if !heights.is_compact && !heights.has_own_faults {
                 { props.markers.render(
                     scale,
                     width,
@@ -114,13 +110,7 @@ pub fn Track(props: &TrackProps) -> Html {
                 ) }
             }
             <div class="playhead" data-playhead={format!("{} {} {width:.0}", scale.from.0, scale.to.0)}>
-                { render_playhead(
-                    &props.clock,
-                    html! {
-                        <span class="clock" data-clock="" aria-hidden={props.clock.playing_since.map(|_| "true")} />
-                    },
-                    &props.dispatch
-                ) }
+                if heights.room == LaneRoom::Full { { render_clock(&props.clock, &props.dispatch) } }
             </div>
         </div>
     }
@@ -148,15 +138,15 @@ pub fn use_measured_width() -> (NodeRef, f64) {
 fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
     let x = |time: Time| props.scale.fraction_at(time).clamp(0.0, 1.0) * width;
     let now = x(props.clock.time);
+    let heights = props.runs[0].heights;
     let requests = |(index, run): (usize, &RunLanes)| {
-        let bottom = run.lane_top(Lane::Failure, index) + FAILURE_HEIGHT;
-        render_requests(&run.scene, props.scale, width, bottom, REQUESTS_HEIGHT)
+        render_requests(&run.scene, props.scale, width, heights.bottom(index), heights.requests())
     };
 
     // A rule above each lane but the first.
     let mut rules = String::new();
     for run in 0..props.runs.len() {
-        let tops = Lane::ALL.map(|lane| props.runs[0].lane_top(lane, run));
+        let tops = Lane::ALL.map(|lane| heights.top(lane, run));
         for top in tops.into_iter().filter(|it| *it > 0.0) {
             let _ = write!(rules, "M0 {top}H{}", px(width));
         }
@@ -176,7 +166,7 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
         // Omit an axis label if the playhead's time label would cover it.
         let clearance = if anchor == "middle" { 58.0 } else { 76.0 };
         html! {
-            if (at - now).abs() > clearance {
+            if (at - now).abs() > clearance && heights.room == LaneRoom::Full {
                 <text x={px(at)} y={px(height - 5.0)} text-anchor={anchor}>{ label }</text>
             }
         }
@@ -190,7 +180,7 @@ fn render_track_svg(props: &TrackProps, width: f64, height: f64) -> Html {
                 <circle
                     class={classes!("moment", (*moment > props.clock.time).then_some("ahead"))}
                     cx={px(x(*moment))}
-                    cy={px(height - AXIS_HEIGHT)}
+                    cy={px(height - heights.axis().max(4.0))}
                     r="4"
                 />
             }

@@ -29,6 +29,9 @@ pub struct MenuProps {
     pub class: Classes,
     #[prop_or(true)]
     pub is_tab_stop: bool,
+    /// Whether the menu has room of its own beside the picture, and so stays open while the user works outside it.
+    #[prop_or_default]
+    pub is_panel: bool,
     #[prop_or_default]
     pub onopen: Callback<()>,
     pub children: Html,
@@ -44,8 +47,9 @@ pub fn Menu(props: &MenuProps) -> Html {
     use_effect_with(*is_open, {
         let root = root.clone();
         let is_open = is_open.clone();
+        let is_panel = props.is_panel;
         move |&opened| {
-            let root = if opened { root.cast::<Element>() } else { None };
+            let root = if opened && !is_panel { root.cast::<Element>() } else { None };
             let listeners = root.map(|root| {
                 browser::fit_into_window(&root, ".menu");
                 close_on_outside_events(&root, &is_open)
@@ -78,7 +82,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     let choose = {
         let close = close.clone();
         move |event: MouseEvent| {
-            if browser::closest(&event, ".item:not(.stays)").is_some() {
+            if browser::closest(&event, ".item:not(.stays), .closes-menu").is_some() {
                 close();
             }
         }

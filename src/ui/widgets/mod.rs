@@ -3,7 +3,7 @@
 use faultline_kit::{Lab, VariantKind};
 use faultline_sim::language::join_sentences;
 use faultline_sim::language::markup::{AuthorText, Style};
-use faultline_sim::tr;
+use faultline_sim::{Input, tr};
 
 mod chip_form;
 mod compare;
@@ -19,6 +19,8 @@ mod table;
 mod toast;
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
+
+use crate::state::{Edit, Msg};
 
 pub use chip_form::ChipForm;
 pub use compare::{ChangeSettings, render_variants};
@@ -91,6 +93,20 @@ pub fn filter_map_callback<E, M: 'static>(
         if let Some(message) = message_of(event) {
             to.emit(message);
         }
+    })
+}
+
+/// Returns the handler of a button that applies inputs. A fault's button turns into its repair, so the second click of
+/// a double click counts only for a request.
+pub fn apply_on_click(
+    dispatch: &Callback<Msg>,
+    inputs: Vec<Input>,
+    edit: fn(Vec<Input>) -> Edit,
+) -> Callback<MouseEvent> {
+    let is_repeatable = inputs.iter().all(|it| matches!(it, Input::Command(..) | Input::Hurry(_)));
+    filter_map_callback(dispatch, move |event: MouseEvent| {
+        let counts = !inputs.is_empty() && (is_repeatable || event.detail() < 2);
+        counts.then(|| edit(inputs.clone()).into())
     })
 }
 

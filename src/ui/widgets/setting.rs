@@ -21,6 +21,9 @@ pub struct SettingProps {
     pub lab: &'static Lab,
     /// One parameter, or the two ends of a range.
     pub params: Vec<ParamSetting>,
+    /// Whether a number can be typed too.
+    #[prop_or(true)]
+    pub has_field: bool,
     /// Receives the new value, or an error if the typed text is invalid.
     pub onchange: Callback<Result<ParamSetting, String>>,
 }
@@ -108,11 +111,14 @@ pub fn Setting(props: &SettingProps) -> Html {
                 html! { <span class="value">{ format!("{}–{} {}", shown(0), shown(1), translate(high.unit)) }</span> },
             )
         }
-        _ => (
-            translate(param.label).to_string(),
-            (0.0, share(0)),
-            render_number_field(param, shown(0), read(param)),
-        ),
+        _ => {
+            let output = if props.has_field {
+                render_number_field(param, shown(0), read(param))
+            } else {
+                html! { <span class="value">{ labels::setting_label(param, shown(0)) }</span> }
+            };
+            (translate(param.label).to_string(), (0.0, share(0)), output)
+        }
     };
 
     html! {

@@ -1,12 +1,16 @@
 //! Toasts: short notifications, such as a rejected action or a forked run.
 
-use yew::prelude::{Callback, Html, MouseEvent, Properties, classes, component, html};
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
 
 use faultline_sim::tr;
 
 use crate::state::{Edit, Msg, NoticeMsg, Toast};
 
 use super::{Icon, icon_button};
+
+/// How long a toast stays if it only confirms a press, in milliseconds.
+const BRIEF_MS: u32 = 3_000;
 
 /// Properties of [`Toasts`].
 #[derive(PartialEq, Properties)]
@@ -18,6 +22,13 @@ pub struct ToastsProps {
 /// The area that shows the current toast.
 #[component]
 pub fn Toasts(props: &ToastsProps) -> Html {
+    let dispatch = props.dispatch.clone();
+    use_effect_with(props.toast.clone().filter(|it| it.is_brief), move |brief| {
+        let dismiss = move || dispatch.emit(NoticeMsg::Dismiss.into());
+        let timer = brief.is_some().then(|| Timeout::new(BRIEF_MS, dismiss));
+        move || drop(timer)
+    });
+
     html! {
         <div class="toasts">
             if let Some(toast) = &props.toast { { render_toast(props, toast) } }

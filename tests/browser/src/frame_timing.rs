@@ -89,7 +89,7 @@ pub fn measure_heavy_traffic() -> Vec<(String, f64)> {
 
     let mut all = measure_work(&page, "1000-requests-a-second");
     page.click("Pause");
-    page.choose_menu_item("Experiments", "Run many seeds…");
+    page.choose_menu_item("What if…", "Run many seeds…");
     page.set_value("Script to run with each seed", script);
     page.set_value("Seeds", "10");
 

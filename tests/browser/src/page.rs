@@ -5,7 +5,9 @@ use crate::driver::{Browser, StoragePolicy, WEBSITE_HOST};
 use crate::pool::{BrowserInstance, SessionCommand};
 use crate::{base_url, keys, repo_root};
 use fantoccini::Client;
-use fantoccini::actions::{InputSource, MOUSE_BUTTON_LEFT, PointerAction, TouchActions};
+use fantoccini::actions::{
+    InputSource, MOUSE_BUTTON_LEFT, MouseActions, PointerAction, TouchActions,
+};
 use fantoccini::elements::{Element, ElementRef};
 use fantoccini::error::CmdError;
 use fantoccini::wd::WindowHandle;
@@ -145,7 +147,18 @@ impl Page {
     /// `"Play"` is an exact name, `"n3…"` is a prefix, and `"tab:Events"` also requires a role. This is a real
     /// mouse click at the element's centre, so it fails if the element is covered.
     pub fn click(&self, name: &str) {
-        self.with_element(name, |element| self.block_on(element.click()));
+        self.with_element(name, |element| {
+            // A link's button only marks its place. The band beneath it takes the click.
+            if self.block_on(element.attr("data-link"))?.is_none() {
+                return self.block_on(element.click());
+            }
+
+            let click = MouseActions::new("mouse".into())
+                .then(PointerAction::MoveToElement { element, duration: None, x: 0.0, y: 0.0 })
+                .then(PointerAction::Down { button: MOUSE_BUTTON_LEFT })
+                .then(PointerAction::Up { button: MOUSE_BUTTON_LEFT });
+            self.block_on(self.client.perform_actions(click))
+        });
         self.wait_until_settled();
     }
 

@@ -152,7 +152,7 @@ fn assert_one_lab_reloads_and_reports_failures(clone: &Path) {
     let page = Page::blank();
     page.set_timeout(Duration::from_secs(300));
     page.goto_url(&server.url);
-    page.click("Step");
+    page.wait_for_control("Explore");
 
     let file = clone.join("src/labs/request/lib.rs");
     let source = fs::read_to_string(&file).unwrap();
@@ -160,7 +160,7 @@ fn assert_one_lab_reloads_and_reports_failures(clone: &Path) {
     page.wait_for_text("The build failed");
     fs::write(&file, source.replace("title: \"Request and reply\"", "title: \"Edited\"")).unwrap();
     page.wait_until("the new title", "document.title.startsWith('Edited')");
-    page.click("Step");
+    page.wait_for_control("Explore");
 
     // The page's polling of `status.json` may fail while a rebuild replaces the files.
     assert!(page.console_errors().iter().all(|error| error.contains("status.json")));

@@ -44,7 +44,7 @@ fn four_forked_runs_are_shown_with_their_first_differences() {
         page.step_to_next_change();
     }
 
-    page.choose_menu_item("Experiments", "Show my runs side by side");
+    page.choose_menu_item("Your runs", "Show my runs side by side");
     wait_until_ready(&page);
     for (run, node) in [("First run", 5), ("Second run", 4), ("Third run", 3), ("Fourth run", 2)] {
         wait_for_crash(&page, run, node);
@@ -149,7 +149,7 @@ fn actions_in_a_comparison_carry_over_to_the_lab() {
 fn raising_the_load_applies_to_all_runs() {
     let page = Page::open("#/compare/breaker?script=lab%20breaker%20seed%3D1&b=breaker%3Doff");
     wait_until_ready(&page);
-    page.click("Options");
+    page.choose_menu_item("Options", "Users and load: settings");
     page.set_value("Load, requests/s", "200");
     page.wait_for_action("set rate 200");
     let script = page.text_of("[aria-label=Script]");
@@ -223,7 +223,7 @@ fn forking_comparing_and_injecting_faults_work_by_keyboard() {
     page.press_key("Enter");
     assert!(there.ends_with(&clock_text(&page)), "{there}: {}", clock_text(&page));
     page.press_key("Escape");
-    page.wait_for_control("Experiments");
+    page.wait_until("the lab", "!document.querySelector('.compare')");
     assert_eq!(
         page.focused_control().unwrap().name.split(',').next(),
         Some("n4"),
@@ -609,7 +609,7 @@ fn a_phone_keeps_the_numbers_and_the_lanes_in_view_and_switches_the_picture() {
         page.eval(&format!("scrollTo(0, {scroll})"));
         page.wait_until(
             "four numbers, two lamps and the way back, none of them covered",
-            "[...document.querySelectorAll('.score b, .run-lamps [data-lane=failure] .sign, .to-story')].filter(it => {
+            "[...document.querySelectorAll('.score b, .run-lamps [data-lane=failure] .sign, .leave')].filter(it => {
                const { x, y, width, height } = it.getBoundingClientRect();
                return it.contains(document.elementFromPoint(x + width / 2, y + height / 2)) }).length === 7",
         );

@@ -15,7 +15,7 @@ fn instrument_workers(page: &Page, cores: u32) {
 }
 
 fn run_fault_search(page: &Page) -> String {
-    page.choose_menu_item("Experiments", "Break it for me…");
+    page.choose_menu_item("What if…", "Break it for me…");
     page.click("Break it");
     page.wait_for_control("Replay");
     page.text_of(".search-result")
@@ -30,14 +30,14 @@ fn search_result_opens_at_the_failure_and_preserves_the_previous_run() {
     page.wait_for_text("A promise is broken");
     assert!(!page.has_control("Break it"), "the dialog is closed");
     // The earlier run is unchanged, and can be reopened in one step.
-    page.choose_menu_item("Experiments", "First run…");
+    page.choose_menu_item("Your runs", "First run…");
     page.wait_for_action("crash n2");
 }
 
 #[test]
 fn search_defaults_to_the_lab_invariant_and_replays_the_violation() {
     let page = Page::open_with_motion("#/lab/bully?seed=1");
-    page.choose_menu_item("Experiments", "Break it for me…");
+    page.choose_menu_item("What if…", "Break it for me…");
     page.wait_for_control("Break it");
     assert_eq!(
         page.eval("document.querySelector('dialog select').selectedOptions[0].textContent"),
@@ -80,7 +80,7 @@ fn search_uses_all_cores_and_terminates_workers_when_stopped() {
 
     // Only busy workers are terminated. A worker that gets ahead of the other is idle, so no task may finish.
     page.eval("(Worker.prototype.postMessage = () => {}, true)");
-    page.choose_menu_item("Experiments", "Break it for me…");
+    page.choose_menu_item("What if…", "Break it for me…");
     let index = page.eval("[...document.querySelectorAll('dialog option')].find(it => it.textContent === 'Violate any invariant').value");
     page.set_value("What to break", index.as_str().expect("the value is a string"));
     page.click("Break it");
@@ -99,7 +99,7 @@ fn search_uses_all_cores_and_terminates_workers_when_stopped() {
 #[test]
 fn trying_every_order_can_be_cancelled_and_replays_a_failing_run() {
     let page = Page::open("#/lab/paxos?acceptors=5");
-    page.choose_menu_item("Experiments", "Try every order…");
+    page.choose_menu_item("What if…", "Try every order…");
     page.set_value("Rounds", "4");
     page.click("Start the search");
     page.click("Cancel");

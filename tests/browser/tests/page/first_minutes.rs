@@ -181,7 +181,9 @@ impl Student {
         self.activate_control("Play");
         self.wait_for_text("is the new leader (term 2)");
         self.pause();
-        self.activate_control("Error: dark");
+        // A client may still be asking the old leader, which is an error too.
+        let is_lit = self.page.has_control("Error: lit");
+        self.activate_control(if is_lit { "Error: lit" } else { "Error: dark" });
         let detected = self.page.text_of(".lamp .menu");
         self.page.press_key("Escape");
         assert!(detected.contains(&format!("suspects n{killed}")), "{detected}");
@@ -246,7 +248,7 @@ impl Student {
         self.activate_control("Step back");
         self.kill(other);
         self.wait_for_text("The earlier run is saved");
-        self.press_menu_item("Experiments", "Show my runs side by side");
+        self.press_menu_item("Your runs", "Show my runs side by side");
         self.wait_for_text("in “Second run”");
         self.page.wait_for_control(&format!("First run, n{leader},…"));
     }

@@ -6,6 +6,8 @@ use serde_json::json;
 type Point = (f64, f64);
 type Line = [Point; 3];
 
+const CRACK: &str = "document.querySelector('[data-crack]')";
+
 fn centre(page: &Page, node: &str) -> Point {
     let button = format!("document.querySelector('[data-node={node}]')");
     page.wait_until(node, &button);
@@ -127,10 +129,6 @@ fn a_finger_draws_only_in_the_partition_editor() {
         assert_eq!(page.timeline_actions().len(), 0, "{lab}");
 
         page.reload();
-        page.wait_for_control("Options");
-        if !page.has_control("Split the network") {
-            page.touch_tap("Options");
-        }
         page.touch_tap("Split the network");
         swipe(&page, &wire);
         page.wait_for_action(cut);
@@ -139,19 +137,57 @@ fn a_finger_draws_only_in_the_partition_editor() {
 }
 
 #[test]
-fn a_long_headline_leaves_the_verbs_above_a_phones_timeline() {
+fn a_finger_regroups_a_split_makes_it_one_way_and_heals_it() {
     let page = Page::blank();
     page.set_viewport_size(390, 664);
-    page.goto("#/lab/raft?seed=1&f=1s_partition_n3_n4_c2_|_n1_n2_n5_c1&at=620");
-    page.send_touch_event("touchStart", &[centre(&page, "n2")]);
-    page.send_touch_event("touchEnd", &[]);
-    page.wait_for_control("Deselect");
+    page.goto("#/lab/raft?seed=1&clients=0&t=1000");
+    page.touch_tap("Kill n4, the leader");
+    page.touch_tap("Split the network");
+    page.touch_tap("Halves");
+    page.touch_tap("Apply partition");
+    page.wait_for_action("partition n1 n2 | n3 n4 n5");
 
-    let covered = page.eval(
-        "document.querySelector('.verb-list').getBoundingClientRect().bottom
-           - document.querySelector('.timeline').getBoundingClientRect().top",
-    );
-    assert!(covered.as_f64().is_some_and(|pixels| pixels < 2.0), "{covered}");
+    let is_left = |node| centre(&page, node).0 < page.centre_of(CRACK).0;
+    let [from, to] = ["n3", "n1"].map(|it| centre(&page, it));
+    swipe(&page, &[from, (from.0.midpoint(to.0), from.1.midpoint(to.1)), to]);
+    page.wait_for_action("partition n4 n5 | n1 n2 n3");
+    assert_eq!(["n1", "n2", "n3", "n4", "n5"].map(is_left), [true, true, true, false, false]);
+
+    page.touch_tap("Network split");
+    page.touch_tap("One way: only from n4, n5");
+    page.wait_until("the arrow", "document.querySelector('[data-part=\"one way\"]')");
+    page.wait_for_text("Messages from n4 and n5 reach n1, n2 and n3 again.");
+    page.touch_tap("Heal the split");
+    page.wait_until("no crack", &format!("!{CRACK}"));
+}
+
+fn click_at(page: &Page, (x, y): Point, count: u8) {
+    for kind in ["mousePressed", "mouseReleased"] {
+        let event = json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": count });
+        page.send_cdp_command("Input.dispatchMouseEvent", event);
+    }
+    page.wait_for_next_frame();
+}
+
+#[test]
+fn a_click_selects_the_nearest_link_and_a_double_click_acts_once() {
+    let page = Page::blank();
+    page.set_viewport_size(1366, 650);
+    page.goto("#/lab/bully?seed=1&t=1000");
+    centre(&page, "n1");
+    for (a, b) in (1..=5).flat_map(|a| (1..a).map(move |b| (a, b))) {
+        let link =
+            format!("document.querySelector('[data-link=n{a}-n{b}], [data-link=n{b}-n{a}]')");
+        click_at(&page, page.centre_of(&link), 1);
+        assert_eq!(page.eval(&format!("{link}.ariaPressed")), "true", "n{a} to n{b}");
+        page.click("Deselect");
+    }
+
+    click_at(&page, centre(&page, "n2"), 1);
+    let kill = page.centre_of("document.querySelector('.verbs .break')");
+    click_at(&page, kill, 1);
+    click_at(&page, kill, 2);
+    assert_eq!(page.timeline_actions(), ["crash n2"]);
 }
 
 /// Returns the centre of a node as a pointer finds it. Under the old `zoom`, an element reports another position.

@@ -13,8 +13,8 @@ const VISIBLE_CONTROLS_JS: &str = "[...document.querySelectorAll('a, button, sel
 
 /// A script that lists the elements that overflow the window or overlap each other.
 pub const MISPLACED_ELEMENTS_JS: &str = "(() => {
-    const parts = [...document.querySelectorAll('header.bar > :not(.spread), .say, .stage, .dock > :not(.presets), .lamp b, .status, .transport > *, .track, .pace')]
-        .filter(it => it.checkVisibility() && it.clientWidth + it.getBoundingClientRect().width > 4)
+    const parts = [...document.querySelectorAll('header.bar > :not(.spread), .say, .stage, .dock > :not(.presets), .lamp b, .headline > :not(.say), .transport > *, .undo, .options, .track, .pace')]
+        .filter(it => it.checkVisibility({ visibilityProperty: true }) && it.clientWidth + it.getBoundingClientRect().width > 4)
         .map(it => ({ name: it.textContent.slice(0, 30) || it.className, box: it.getBoundingClientRect() }));
     const found = parts.filter(({ box }) => box.left < 0 || box.right > innerWidth || box.bottom > innerHeight).map(it => `${it.name} leaves`);
     parts.forEach(({ name, box: a }, index) => parts.slice(index + 1).forEach(({ name: other, box: b }) => {
@@ -42,16 +42,19 @@ fn lab_autoplays_and_keeps_playing_after_a_fault() {
 
 #[test]
 fn front_page_demo_replaces_a_killed_leader() {
+    const USER: &str = "document.querySelector('.live .stage-picture').textContent";
     let page = Page::open_with_motion("#/");
     let leader = "document.querySelector('.live [data-part=halo]')?.dataset.key";
     page.wait_until("a leader", leader);
     let first = page.eval(leader);
     page.click("Kill the leader");
+    page.wait_until("a user who waits", &format!("/waits for/.test({USER})"));
     page.wait_until("another leader", &format!("{leader} && {leader} !== {first}"));
+    page.wait_until("an answer", &format!("/answered|got an answer/.test({USER})"));
     page.click(&format!("Restart n{}", first.as_str().expect("it is a name")));
     page.wait_until(
         "five servers",
-        "document.querySelectorAll('.live [title^=Kill]').length === 5",
+        "document.querySelectorAll('.live [title^=\"Kill n\"]').length === 5",
     );
 }
 
@@ -99,7 +102,7 @@ fn elements_do_not_overlap_or_overflow_during_selection_or_partitioning() {
             page.eval("document.querySelector('[data-dock] .done')?.click()");
 
             if !page.has_control("Split the network") {
-                page.eval("document.querySelector('.more > button').click()");
+                page.eval("document.querySelector('.options > button').click()");
             }
             page.click("Split the network");
             look("while partitioning");
@@ -204,7 +207,7 @@ fn no_node_moves_while_the_learner_aims() {
         }
 
         if !page.has_control("Split the network") {
-            page.eval("document.querySelector('.more > button').click()");
+            page.eval("document.querySelector('.options > button').click()");
         }
         page.click("Split the network");
         page.click("n1…");
@@ -227,8 +230,8 @@ fn a_selected_link_shows_its_cut() {
 
 #[test]
 fn a_crowded_dock_contains_the_text_of_every_button() {
-    const OVERFLOWING: &str = "[...document.querySelectorAll('.dock > .button')].filter(button => {
-        const [text, own, dock] = [button.lastElementChild ?? button, button, button.parentElement]
+    const OVERFLOWING: &str = "[...document.querySelectorAll('.dock .button')].filter(button => {
+        const [text, own, dock] = [button.lastElementChild ?? button, button, button.closest('.dock')]
             .map(it => it.getBoundingClientRect());
         return text.height > own.height || own.left < dock.left || own.right > dock.right;
     }).map(it => it.textContent)";

@@ -92,7 +92,7 @@ fn a_lesson_can_be_completed_by_keyboard_on_a_desktop() {
     }
 
     page.wait_for_text("Break the tie");
-    assert_eq!(page.eval("document.querySelector('.undo').disabled"), true);
+    assert_eq!(page.eval("document.querySelector('.undo > button').disabled"), true);
     page.set_value("Shortest election timeout ms", "400");
     page.wait_for_text("must not be greater than");
     page.set_value("Longest election timeout ms", "400");

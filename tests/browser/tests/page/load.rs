@@ -82,7 +82,7 @@ fn a_failed_feature_download_is_reported_and_can_be_retried() {
     page.send_cdp_command("Network.setBypassServiceWorker", json!({ "bypass": true }));
     block(&["*/share.wasm"]);
     page.set_viewport_size(WINDOW_SIZE.0, WINDOW_SIZE.1);
-    page.goto("#/lab/raft");
+    page.goto("#/lab/raft?seed=1");
     page.click("Step");
     page.open_share();
     page.wait_for_text("This part could not be fetched");
@@ -154,6 +154,7 @@ fn a_failed_lab_download_is_reported_and_can_be_retried() {
 
     page.send_cdp_command("Network.setBlockedURLs", serde_json::json!({ "urls": [] }));
     page.click("Try again");
+    page.click("Explore");
     page.click("Step");
 
     let errors = page.console_errors();
@@ -170,7 +171,7 @@ fn the_page_works_without_the_wasm_mime_type() {
         return new Response(answer.body, { headers: { 'content-type': 'application/octet-stream' } }); };";
 
     page.send_cdp_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": unknown }));
-    page.goto("#/lab/raft");
+    page.goto("#/lab/raft?seed=1");
     page.click("Step");
     assert_eq!(
         page.eval("['page_bg.wasm', 'raft.wasm'].every((it) => unknown.includes(it))"),

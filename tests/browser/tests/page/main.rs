@@ -60,15 +60,20 @@ mod talks;
 mod timeline_markers;
 mod translated_page;
 mod unusual_conditions;
+mod window;
 mod workbench;
 
 /// Raft at 0.214 s: n4 has just been elected, four replies are in flight, and no client has sent a request. For tests
 /// that depend on exact times or on the order of the next events.
 const RAFT_AFTER_ELECTION: &str = "#/lab/raft?seed=1&at=20";
 
-/// Returns how many runs the Experiments menu lists, and the name of the current one.
+/// Returns how many runs the menu beside *Undo* lists, and the name of the current one.
 fn run_count_and_current_name(page: &browser::Page) -> (usize, String) {
-    page.click(if page.has_control("Experiments") { "Experiments" } else { "Menu" });
+    if !page.has_control("Your runs") {
+        return (0, String::new());
+    }
+
+    page.click("Your runs");
     let found = page.eval(
         "[document.querySelectorAll('.runs .item').length, document.querySelector('.runs [aria-current] span')?.textContent ?? '']",
     );

@@ -16,6 +16,7 @@ use serde_json::json;
 /// Opens a lab as a new visit and plays a step. Returns whether the page is from the second build.
 fn play(page: &Page, network: &Proxy, lab: &str) -> bool {
     open_new_visit(page, &format!("{}?again=1#/lab/{lab}", network.url));
+    page.click("Explore");
     page.click("Step");
     // Requests without a network cause console errors.
     page.console_errors();

@@ -76,13 +76,15 @@ fn table_view_shows_links_node_state_timers_faults_and_metrics() {
 #[test]
 fn the_load_can_be_raised_during_a_run() {
     let page = Page::open("#/lab/breaker?seed=1&rate=50");
+    page.choose_menu_item("Options", "Users and load: settings");
     page.set_value("Load, requests/s", "200");
     page.wait_for_action("set rate 200");
+    page.click("Close");
     page.click("Undo");
-    let value = "document.querySelector('.dock .setting .value input').value";
-    assert_eq!(page.eval(value), "50");
+    let value = "document.querySelector('.dock .setting .value').textContent";
+    assert_eq!(page.eval(value), "50 requests/s");
     page.eval("(slider => { slider.value = slider.max; slider.dispatchEvent(new Event('change', { bubbles: true })) })(document.querySelector('.dock .setting [type=range]'))");
-    assert_eq!(page.eval(value), "5000");
+    assert_eq!(page.eval(value), "5000 requests/s");
 }
 
 #[test]

@@ -76,10 +76,7 @@ impl Phone {
         self.0.wait_for_next_frame();
         self.0.wait_for_next_frame();
 
-        // The other exercises may have more settings and buttons than leave room for the whole picture.
-        let hash = self.0.eval("location.hash").to_string();
-        let may_scroll = !PATHS[0].lessons().iter().any(|it| hash.contains(it.id));
-        let problems = self.0.eval(&format!("({})({may_scroll})", include_str!("phone.js")));
+        let problems = self.0.eval(&format!("({})()", include_str!("phone.js")));
         let place =
             self.0.eval("[innerWidth, location.hash, document.querySelector('h2').textContent]");
         assert_eq!(problems, json!([]), "{place}, {pane}");

@@ -29,7 +29,7 @@ fn parse_ms(text: &str) -> f64 {
 #[test]
 fn two_hundred_leader_crashes_reproduce_figure_16_of_the_raft_paper() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.choose_menu_item("Experiments", "Run many seeds…");
+    page.choose_menu_item("What if…", "Run many seeds…");
     page.set_value("Script to run with each seed", LEADER_CRASH_SCRIPT);
     page.set_value("Seeds", "200");
 
@@ -59,7 +59,7 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
     let leader = controls.iter().find(|control| control.name.contains(", leader,")).unwrap();
     let number = leader.name.trim_start_matches('n').split(',').next().unwrap().to_string();
     page.kill(&number);
-    page.choose_menu_item("Experiments", "Run many seeds…");
+    page.choose_menu_item("What if…", "Run many seeds…");
     page.set_value("Seeds", "20");
     page.click("Run them");
     page.wait_for_text("All 20 runs are finished.");
@@ -80,7 +80,7 @@ fn batch_replays_user_actions_across_seeds_and_links_to_each_run() {
 #[test]
 fn a_batch_can_be_stopped_and_reports_invalid_settings() {
     let page = Page::open("#/lab/raft?seed=1");
-    page.choose_menu_item("Experiments", "Run many seeds…");
+    page.choose_menu_item("What if…", "Run many seeds…");
     page.set_value("Seeds", "50000");
     page.click("Run them");
     page.click("Stop");
@@ -94,8 +94,8 @@ fn a_batch_can_be_stopped_and_reports_invalid_settings() {
 /// Each chart of "Exponential backoff and jitter" on AWS's architecture blog can be reproduced with one click.
 #[test]
 fn one_click_plots_the_jitter_experiment() {
-    let page = Page::open("#/lab/retry");
-    page.choose_menu_item("Experiments", "Run many seeds…");
+    let page = Page::open("#/lab/retry?seed=1");
+    page.choose_menu_item("What if…", "Run many seeds…");
 
     // Runs an experiment and returns its last row, which is for 120 writers. The columns are full jitter, no backoff,
     // no jitter, equal jitter and decorrelated jitter.
@@ -121,8 +121,8 @@ fn one_click_plots_the_jitter_experiment() {
 /// For each of two detectors, varying the setting shows the trade-off between detection time and false alarms.
 #[test]
 fn batch_compares_detectors_across_a_parameter_sweep_and_multiple_seeds() {
-    let page = Page::open("#/lab/detectors");
-    page.choose_menu_item("Experiments", "Run many seeds…");
+    let page = Page::open("#/lab/detectors?seed=1");
+    page.choose_menu_item("What if…", "Run many seeds…");
     page.set_value("Script to run with each seed", DETECTORS_SCRIPT);
     page.set_value("Seeds", "10");
     page.click("Advanced");

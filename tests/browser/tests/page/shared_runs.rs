@@ -202,7 +202,7 @@ fn actions_survive_a_reload_without_adding_history_entries() {
         page.eval("document.querySelector('[data-chip]').ariaLabel.includes('scenario')"),
         false
     );
-    page.choose_menu_item("Experiments", "First run…");
+    page.choose_menu_item("Your runs", "First run…");
     page.wait_until("the earlier run", "!location.hash.includes('k4@')");
 
     // Following a link to the same lab starts the run that the link describes.

@@ -135,6 +135,7 @@ fn a_design_outlasts_the_story_and_the_visit() {
         "users people\nservice kiosk\npeople -> kiosk\ngoal 99% within 500ms\n",
     );
     shows_design(true);
+    page.wait_until("the design's address", "/[?&](program|script|zp|z)=/.test(location.hash)");
 
     // The second round returns to the address with which the page was opened.
     for _ in 0..2 {

@@ -106,7 +106,7 @@ fn nothing_overlaps_and_the_picture_stays_in_place_during_a_story() {
 }
 
 #[test]
-fn a_short_window_keeps_only_the_lamps_until_explore() {
+fn a_storys_bar_replaces_the_controls_until_explore() {
     let page = Page::blank();
     page.set_viewport_size(1366, 650);
     page.goto("#/lab/breaker?stop=6");

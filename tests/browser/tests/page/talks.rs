@@ -73,13 +73,23 @@ fn rafts_story_is_given_with_the_arrow_keys_alone() {
         }
 
         page.send_mouse_event("mouseMoved", (200.0, 20.0));
-        page.wait_until("the controls", "document.querySelector('.dock').offsetHeight > 40");
+        page.wait_until(
+            "the controls",
+            "getComputedStyle(document.querySelector('.dock')).opacity === '1'",
+        );
 
         // In the picture, the arrow keys go from node to node.
         page.eval("(document.querySelector('[data-node=n5]').focus(), 0)");
         page.press_key("ArrowRight");
         assert_eq!(page.text_of(".say"), sentences[0]);
         assert_ne!(page.eval("document.activeElement.dataset.node"), "n5");
+
+        // After a fault that keys have made, they go on again.
+        page.press_key("k");
+        page.wait_for_text("The next presses show what follows");
+        let position = page.position();
+        page.press_key("ArrowRight");
+        assert!(page.position() > position, "{width}");
     }
 }
 

@@ -78,7 +78,7 @@ fn form_fields_accept_the_same_lenient_syntax_as_scripts() {
     page.press_key("Escape");
     page.wait_for_control("Kill n3 at 0.090 s…");
     page.click("Dismiss");
-    page.choose_menu_item("Options", "More settings");
+    page.choose_menu_item("Options", "Network: settings");
     page.set_value("Longest latency, ms", "0,04 s");
     page.press_key("Enter");
     page.wait_until("the other set-up", "location.hash.includes('latency_ms_max=40')");

@@ -255,7 +255,7 @@ fn a_draft_saved_by_an_earlier_version_is_restored_until_discarded() {
 
 #[test]
 fn lab_summary_states_the_interpreter_download_size() {
-    let page = Page::open("#/lab/workbench");
+    let page = Page::open("#/lab/workbench?seed=1");
     page.step_to_next_event();
     let bytes = page.eval(
         "performance.getEntriesByType('resource').find(it => it.name.endsWith('/workbench.wasm')).encodedBodySize",

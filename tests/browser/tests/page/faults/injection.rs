@@ -20,18 +20,18 @@ const ACTION_CASES: &[ActionCase] = &[
     ActionCase { script_prefix: "crash n1", taps: &["n1…", "Kill n1"], keys: &["1", "k"] },
     ActionCase {
         script_prefix: "restart n1",
-        taps: &["n1…", "Kill n1", "Restart n1"],
+        taps: &["n1…", "Kill n1", "Deselect", "n1…", "Restart n1"],
         keys: &["1", "k", "k"],
     },
     ActionCase {
         script_prefix: "wipe n1",
-        taps: &["n1…", "Kill n1", "Wipe disk of n1"],
+        taps: &["n1…", "Kill n1", "Deselect", "n1…", "Wipe disk of n1"],
         keys: &["1", "k", "Enter", "go:Wipe disk of n1", "Enter"],
     },
     ActionCase { script_prefix: "pause n1", taps: &["n1…", "Pause n1"], keys: &["1", "x"] },
     ActionCase {
         script_prefix: "resume n1",
-        taps: &["n1…", "Pause n1", "Resume n1"],
+        taps: &["n1…", "Pause n1", "Deselect", "n1…", "Resume n1"],
         keys: &["1", "x", "x"],
     },
     ActionCase {
@@ -66,7 +66,13 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "heal n2 n1",
-        taps: &["Link n1 to n2, open", "Cut link n1 to n2", "Heal link n1 to n2"],
+        taps: &[
+            "Link n1 to n2, open",
+            "Cut link n1 to n2",
+            "Deselect",
+            "Link n1 to n2…",
+            "Heal link n1 to n2",
+        ],
         keys: &["1", "l", "c", "c"],
     },
     ActionCase {
@@ -215,7 +221,8 @@ fn unobscured_control_name(page: &Page, selector: &str) -> String {
         "[...document.querySelectorAll('{selector}')].find(spot => {{
             spot.scrollIntoView({{ block: 'center' }});
             const box = spot.getBoundingClientRect();
-            return document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2) === spot;
+            const top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+            return top === spot || spot.dataset.link && top.closest('.link-targets');
         }}).getAttribute('aria-label')"
     ));
     name.as_str().expect("a control is unobscured").to_string()
@@ -225,10 +232,6 @@ fn perform_all_by_tapping(page: &Page, input_method: &str, tap: impl Fn(&Page, &
     for case in ACTION_CASES {
         reopen_lab(page);
         for name in case.taps {
-            // On a phone, the story's button leaves no room for it in the dock.
-            if *name == "Split the network" && !page.has_control(name) {
-                tap(page, "Options");
-            }
             match *name {
                 "MESSAGE" => tap(page, &unobscured_control_name(page, "[data-hit]")),
                 "LINK" => tap(page, &unobscured_control_name(page, "[data-link^=c1]")),
@@ -311,6 +314,7 @@ fn the_load_slider_works_by_pointer_touch_and_keyboard() {
     page.set_viewport_size(390, 844);
     page.goto(lab);
     page.touch_tap("Options");
+    page.touch_tap("Users and load: settings");
     page.touch_tap(load.taps[0]);
     assert_last_action(&page, &load, "finger");
 }

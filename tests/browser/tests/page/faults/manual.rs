@@ -32,7 +32,7 @@ fn a_leader_is_elected_move_by_move() {
     wait_for_move(&page, 3);
     page.click("Play");
     wait_for_move(&page, 4);
-    page.click("Automatic network");
+    page.choose_menu_item("Options", "Automatic network");
     page.wait_until("the timeline shows time", "!document.querySelector('.move-track')");
 }
 
