@@ -47,7 +47,7 @@ pub static LAB: Lab = Lab {
     section: "Leader election",
     tagline: "Run your own Python on a broken network.",
     thumbnail: include_str!("content/thumbnail.svg"),
-    summary: "Fix the course's Python, or write a protocol of your own, on a network that can be broken. Loads a Python interpreter (1.6 MB).",
+    summary: "Fix the course's Python, or write a protocol of your own, on a network that can be broken. Loads a Python interpreter (1.8 MB).",
     params: config::PARAMS,
     beside_stage: &["call_timeout_ms"],
     variants: variants::VARIANTS,
