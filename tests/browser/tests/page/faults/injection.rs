@@ -172,7 +172,7 @@ const ACTION_CASES: &[ActionCase] = &[
     },
     ActionCase {
         script_prefix: "heal all",
-        taps: &["n1…", "Cut off n1", "Reconnect n1"],
+        taps: &["n1…", "Cut off n1", "Deselect", "n1…", "Reconnect n1"],
         keys: &["1", "c", "h"],
     },
     ActionCase {
