@@ -54,10 +54,10 @@ params! {
         /// The loss and latency of every link.
         network: Network = Network::LOSS, Network::LATENCY_MIN, Network::LATENCY_MAX;
         /// Whether the module requests is imported. The printed code uses it without importing it.
-        requests: bool = Param::words("requests", "As printed: import requests", SWITCH, 1).group(Param::USERS);
+        requests: bool = Param::words("requests", "As printed: import requests", SWITCH, 1);
         /// Whether the method check_business_logic exists. The printed code calls it without
         /// defining it.
-        business: bool = Param::words("business", "As printed: check_business_logic", SWITCH, 1).group(Param::USERS);
+        business: bool = Param::words("business", "As printed: check_business_logic", SWITCH, 1);
     }
 }
 
