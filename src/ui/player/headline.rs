@@ -1,4 +1,4 @@
-//! The sentence above the picture, and what stands beside and below it. Their room is fixed, and the sentence's size
+//! The sentence above the picture, and the text beside and below it. Their height is fixed, and the sentence's size
 //! follows its length; see `headline.css`.
 
 use yew::prelude::{Html, classes, html};

@@ -201,7 +201,7 @@ impl Player {
             Command::DeleteMarker => self.send(side, MarkerMsg::Change(marker, ChipEdit::Delete)),
         }
 
-        // In the picture, the arrow keys go from node to node. A speaker needs them to go on.
+        // In the picture, the arrow keys move between nodes. In a talk, they must advance the story.
         let has_acted = self.controller.past_actions() != actions_before;
         if has_acted && remote::is_presenting() && browser::focus_is_in(".stage") {
             self.pending_focus = Some("#region-stage".into());

@@ -84,7 +84,7 @@ fn rafts_story_is_given_with_the_arrow_keys_alone() {
         assert_eq!(page.text_of(".say"), sentences[0]);
         assert_ne!(page.eval("document.activeElement.dataset.node"), "n5");
 
-        // After a fault that keys have made, they go on again.
+        // After a fault injected by keyboard, the arrow keys advance the story again.
         page.press_key("k");
         page.wait_for_text("The next presses show what follows");
         let position = page.position();
